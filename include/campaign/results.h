@@ -39,6 +39,8 @@ struct entry {
     bool is_measured; /* it is a run that has come to a verdict, so its numbers are shown */
     int64_t length_us;
     struct summary summary; /* what was read back has no `longest`, `source` or `own` */
+    bool has_store;
+    struct summary store; /* likewise; see summary_of_store() */
     int64_t figure[ENTRY_FIGURES_MAX];
 
     /* For people. */

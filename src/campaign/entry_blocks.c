@@ -18,6 +18,22 @@ static void add_lines(struct document *document, const char *lines) {
         document_add_text(document, BLOCK_LINES, TONE_PLAIN, lines);
 }
 
+/* Adds a block with the numbers of a service's store, if there is one. */
+static void add_store(struct document *document, enum block_kind kind, const struct entry *entry) {
+    if (!entry->is_measured || !entry->has_store)
+        return;
+
+    const bool is_ascii = document->is_ascii || (kind == BLOCK_LINES && !print_is_unicode());
+    struct text line = text_local(500);
+    summary_describe_store(&entry->store, is_ascii ? SUMMARY_ASCII : 0, &line);
+    if (summary_hides_claims(&entry->store)) {
+        text_add(&line, "; ");
+        summary_describe_claims(&entry->store, &line);
+    }
+
+    document_add_text(document, kind, TONE_PLAIN, line.data);
+}
+
 void entry_blocks_add(struct document *document, const struct entry *entry,
                       enum audience audience) {
     document_add_toned(document, BLOCK_RESULT, sections_verdict_tone(entry->exit), "%s\t%s: %s",
@@ -25,6 +41,7 @@ void entry_blocks_add(struct document *document, const struct entry *entry,
     if (entry->is_measured)
         add_lines(document,
                   print_numbers(&entry->summary, document->is_ascii ? SUMMARY_ASCII : 0).data);
+    add_store(document, BLOCK_LINES, entry);
 
     add_lines(document, entry->remarks);
     if (audience >= FOR_VERBOSE)
@@ -78,6 +95,7 @@ void entry_blocks_add_section(struct document *document, const struct results *r
     sections_add_broken_rules(document, record->header.elect.broken);
     add_verdict(document, entry);
     sections_add_numbers_line(document, &entry->summary, &record->header);
+    add_store(document, BLOCK_PARAGRAPH, entry);
     sections_add_timeline(document, record, time_max(record->timeline.end_us, entry->axis_us));
     sections_add_folded_course(document, record);
 
@@ -109,6 +127,8 @@ void entry_blocks_add_report(struct document *document, const struct results *re
     } else {
         sections_add_numbers(document, &entry->summary, &record->header);
     }
+    if (entry->has_store)
+        sections_add_store_numbers(document, &entry->store);
     sections_add_course(document, record);
 
     document_add(document, BLOCK_HEADING, "How to repeat it");

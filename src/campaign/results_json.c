@@ -102,22 +102,30 @@ static const struct saved_field summary_fields[] = {
     { 0 },
 };
 
-/* What else it takes to tell an entry again. */
-static const struct saved_field told_fields[] = {
+/* What else it takes to tell a summary again, and an entry. */
+static const struct saved_field told_summary_fields[] = {
+    { "leadership", SAVED_ENUM, ALWAYS(summary, leadership), .words = leaderships },
+    { "failover_due_us", SAVED_COUNT, IF_SET(summary, failover_due_us) },
+    { "many_leaders", SAVED_FLAG, IF_SET(summary, has_many_leaders) },
+    { "polled", SAVED_FLAG, IF_SET(summary, is_polled) },
+    { "counts_writes", SAVED_FLAG, IF_SET(summary, counts_writes) },
+    { "acknowledged_writes", SAVED_COUNT, IF_SET(summary, acknowledged_writes) },
+    { "claimed_us", SAVED_COUNT, IF_SET(summary, claimed_us) },
+    { "split_nodes", SAVED_NODES, IF_SET(summary, split_nodes) },
+    { "split_timeless", SAVED_FLAG, IF_SET(summary, is_split_timeless) },
+    { "failover_busy", SAVED_FLAG, IF_SET(summary, is_busy[SUMMARY_FAILOVER]) },
+    { "downtime_busy", SAVED_FLAG, IF_SET(summary, is_busy[SUMMARY_DOWNTIME]) },
+    { "split_brain_busy", SAVED_FLAG, IF_SET(summary, is_busy[SUMMARY_SPLIT_BRAIN]) },
+    { "core_wait_us", SAVED_COUNT, IF_SET(summary, core_wait_us) },
+    { 0 },
+};
+
+static const struct saved_field told_flags[] = {
     { "measured", SAVED_FLAG, IF_SET(entry, is_measured) },
-    { "leadership", SAVED_ENUM, ALWAYS(entry, summary.leadership), .words = leaderships },
-    { "failover_due_us", SAVED_COUNT, IF_SET(entry, summary.failover_due_us) },
-    { "many_leaders", SAVED_FLAG, IF_SET(entry, summary.has_many_leaders) },
-    { "polled", SAVED_FLAG, IF_SET(entry, summary.is_polled) },
-    { "counts_writes", SAVED_FLAG, IF_SET(entry, summary.counts_writes) },
-    { "acknowledged_writes", SAVED_COUNT, IF_SET(entry, summary.acknowledged_writes) },
-    { "claimed_us", SAVED_COUNT, IF_SET(entry, summary.claimed_us) },
-    { "split_nodes", SAVED_NODES, IF_SET(entry, summary.split_nodes) },
-    { "split_timeless", SAVED_FLAG, IF_SET(entry, summary.is_split_timeless) },
-    { "failover_busy", SAVED_FLAG, IF_SET(entry, summary.is_busy[SUMMARY_FAILOVER]) },
-    { "downtime_busy", SAVED_FLAG, IF_SET(entry, summary.is_busy[SUMMARY_DOWNTIME]) },
-    { "split_brain_busy", SAVED_FLAG, IF_SET(entry, summary.is_busy[SUMMARY_SPLIT_BRAIN]) },
-    { "core_wait_us", SAVED_COUNT, IF_SET(entry, summary.core_wait_us) },
+    { 0 },
+};
+
+static const struct saved_field told_fields[] = {
     { "remarks", SAVED_LINES, IF_SET(entry, remarks) },
     { "details", SAVED_LINES, IF_SET(entry, details) },
     { "advice", SAVED_LINES, IF_SET(entry, advice) },
@@ -193,6 +201,15 @@ static void write_verbatim(struct writer *out, const char *json) {
     print_lines(out->out, json);
 }
 
+static void write_store(struct writer *out, const struct summary *store) {
+    writer_begin(out, "store", '{');
+    writer_summary(out, "summary", store);
+    writer_begin(out, "told", '{');
+    write_fields(out, told_summary_fields, store);
+    writer_end(out);
+    writer_end(out);
+}
+
 static void write_entry(struct writer *out, const struct results_kind *kind,
                         const struct entry *entry) {
     if (entry->saved[0] != '\0') {
@@ -203,11 +220,15 @@ static void write_entry(struct writer *out, const struct results_kind *kind,
     writer_begin(out, NULL, '{');
     write_fields(out, entry_fields, entry);
     writer_summary(out, "summary", &entry->summary);
+    if (entry->has_store)
+        write_store(out, &entry->store);
     for (int i = 0; i < ENTRY_FIGURES_MAX && kind->figure[i] != NULL; i++)
         writer_measured(out, kind->figure[i], entry->figure[i]);
     write_verbatim(out, entry->facts);
 
     writer_begin(out, "told", '{');
+    write_fields(out, told_flags, entry);
+    write_fields(out, told_summary_fields, &entry->summary);
     write_fields(out, told_fields, entry);
     writer_end(out);
     writer_end(out);
@@ -398,17 +419,27 @@ static const char *copy_object(struct results *results, const char *object) {
     return copy;
 }
 
+/* `object` is an entry, or its store. */
+static void read_summary(struct results_reader *self, const char *object, struct summary *out) {
+    const char *summary = member_of(object, "summary");
+    read_fields(self, member_of(object, "told"), told_summary_fields, out);
+    read_fields(self, summary, summary_fields, out);
+    out->knows_machine = json_type_of(member_of(summary, "machine_busy")) == JSON_BOOL;
+}
+
 static void read_entry(struct results_reader *self, const char *object) {
     struct results *results = self->results;
     struct entry *entry = results_add(results, "", "");
     if (entry == NULL)
         return;
 
-    const char *summary = member_of(object, "summary");
     read_fields(self, object, entry_fields, entry);
+    read_fields(self, member_of(object, "told"), told_flags, entry);
     read_fields(self, member_of(object, "told"), told_fields, entry);
-    read_fields(self, summary, summary_fields, &entry->summary);
-    entry->summary.knows_machine = json_type_of(member_of(summary, "machine_busy")) == JSON_BOOL;
+    read_summary(self, object, &entry->summary);
+    entry->has_store = json_type_of(member_of(object, "store")) == JSON_OBJECT;
+    if (entry->has_store)
+        read_summary(self, member_of(object, "store"), &entry->store);
 
     for (int i = 0; i < ENTRY_FIGURES_MAX && results->kind->figure[i] != NULL; i++) {
         const char *key = results->kind->figure[i];

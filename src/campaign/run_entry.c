@@ -375,6 +375,8 @@ struct entry *run_entry_add(struct results *results, const struct campaign_run *
     entry->cause = result->cause;
     entry->length_us = result->end_us;
     entry->summary = result->verdict.summary;
+    entry->has_store = result->verdict.has_store;
+    entry->store = result->verdict.store;
     entry->unjudged = result->verdict.unjudged;
     entry->is_measured = !is_broken_off(result);
 

@@ -41,12 +41,8 @@ bool table_next_group(const struct results *results, struct entry_group *group) 
     return true;
 }
 
-int64_t table_rank(const struct entry *entry, enum summary_number number) {
-    const struct summary *summary = &entry->summary;
+static int64_t rank_of(const struct summary *summary, enum summary_number number) {
     const int64_t value = summary_value(summary, number);
-
-    if (!entry->is_measured)
-        return SUMMARY_UNMEASURED;
     if (value != SUMMARY_UNMEASURED)
         return number < SUMMARY_TIMES && summary->goes_on[number] ? UNENDED_RANK + value : value;
     if (number == SUMMARY_FAILOVER && summary->leadership == LEADERSHIP_VACANT)
@@ -55,29 +51,39 @@ int64_t table_rank(const struct entry *entry, enum summary_number number) {
                                                                              : SUMMARY_UNMEASURED;
 }
 
+int64_t table_rank(const struct entry *entry, enum summary_number number) {
+    return entry->is_measured ? rank_of(&entry->summary, number) : SUMMARY_UNMEASURED;
+}
+
 /* ---- cells ---- */
 
 struct ranked_entry {
     int64_t rank;
-    const struct entry *entry;
+    const struct summary *summary;
 };
 
 struct table_maker {
     const struct table_style *style;
     struct ranked_entry *ranked; /* room for all entries */
+    bool is_of_store;            /* the table at hand has the numbers of the entries' store */
     bool has_column[TABLE_COLUMNS];
 
     /* What has to be explained. */
     bool has_dash, has_none, has_not_come, has_unended, has_busy, has_medians, has_gaps;
 };
 
-static int64_t rank_in(const struct table_maker *self, const struct entry *entry, int column) {
-    if (column != FIGURE_COLUMN)
-        return table_rank(entry, (enum summary_number)column);
+static const struct summary *summary_in(const struct table_maker *self, const struct entry *entry) {
+    return self->is_of_store ? &entry->store : &entry->summary;
+}
 
-    return self->style->figure_cell != NULL && entry->is_measured
-               ? entry->figure[self->style->figure]
-               : SUMMARY_UNMEASURED;
+static int64_t rank_in(const struct table_maker *self, const struct entry *entry, int column) {
+    if (!entry->is_measured || (self->is_of_store && !entry->has_store))
+        return SUMMARY_UNMEASURED;
+    if (column != FIGURE_COLUMN)
+        return rank_of(summary_in(self, entry), (enum summary_number)column);
+
+    return self->style->figure_cell != NULL ? entry->figure[self->style->figure]
+                                            : SUMMARY_UNMEASURED;
 }
 
 static int by_rank(const void *a, const void *b) {
@@ -92,11 +98,11 @@ static size_t sort_column(struct table_maker *self, const struct entry_group *gr
     for (size_t i = 0; i < group->count; i++) {
         const int64_t rank = rank_in(self, group->entry[i], column);
         if (rank != SUMMARY_UNMEASURED)
-            self->ranked[count++] = (struct ranked_entry){ rank, group->entry[i] };
+            self->ranked[count++] =
+                (struct ranked_entry){ rank, summary_in(self, group->entry[i]) };
     }
 
     qsort(self->ranked, count, sizeof *self->ranked, by_rank);
-    self->has_dash |= count == 0;
     self->has_gaps |= count > 0 && count < group->count;
     return count;
 }
@@ -108,12 +114,12 @@ static struct short_text make_cell(struct table_maker *self, int column, size_t 
         return self->style->figure_cell(self->ranked[index].rank);
 
     const enum summary_number number = (enum summary_number)column;
-    struct summary summary = self->ranked[index].entry->summary;
+    struct summary summary = *self->ranked[index].summary;
     const int64_t value = summary_value(&summary, number);
 
     /* A run that was slowed down moves the median, wherever it is ranked. */
     for (size_t i = 0; i < count && number < SUMMARY_TIMES && value > 0; i++) {
-        summary.is_busy[number] |= self->ranked[i].entry->summary.is_busy[number];
+        summary.is_busy[number] |= self->ranked[i].summary->is_busy[number];
         self->has_busy |= summary.is_busy[number];
     }
 
@@ -132,6 +138,7 @@ static void add_head(struct table_maker *self, const struct results *results,
     text_add(&head, self->style->heading);
 
     for (int column = 0; column < TABLE_COLUMNS; column++) {
+        self->has_column[column] = self->is_of_store && column == SUMMARY_LOST_WRITES;
         for (size_t i = 0; i < results->count; i++)
             self->has_column[column] |=
                 rank_in(self, results->entry[i], column) != SUMMARY_UNMEASURED;
@@ -141,7 +148,8 @@ static void add_head(struct table_maker *self, const struct results *results,
                                               : summary_info[column].name);
     }
 
-    text_add(&head, "\tverdict");
+    if (!self->is_of_store)
+        text_add(&head, "\tverdict");
     document_add_text(document, BLOCK_TABLE, TONE_PLAIN, head.data);
 }
 
@@ -157,14 +165,19 @@ static void add_rows(struct table_maker *self, const struct entry_group *group,
 
         const size_t count = sort_column(self, group, column);
         const size_t middle = percentile_index(count, PERCENTILE_MEDIAN);
-        text_addf(&median, "\t%s", count > 0 ? make_cell(self, column, middle, count).data : "-");
-        text_addf(&worst, "\t%s", count > 0 ? make_cell(self, column, count - 1, count).data : "-");
+        const bool is_unread = self->is_of_store && column == SUMMARY_LOST_WRITES;
+        const char *gap = is_unread ? "not checked" : "-";
+        self->has_dash |= count == 0 && !is_unread;
+        text_addf(&median, "\t%s", count > 0 ? make_cell(self, column, middle, count).data : gap);
+        text_addf(&worst, "\t%s", count > 0 ? make_cell(self, column, count - 1, count).data : gap);
     }
 
     if (self->style->has_verdicts)
         text_addf(&median, "\t%s", entry_verdict_word(group->shown));
     document_add_text(document, BLOCK_ROW,
-                      group->shown->exit == EXIT_VIOLATED ? TONE_BAD : TONE_PLAIN, median.data);
+                      group->shown->exit == EXIT_VIOLATED && !self->is_of_store ? TONE_BAD
+                                                                                : TONE_PLAIN,
+                      median.data);
 
     self->has_medians |= group->count > 1;
     if (group->count > 1)
@@ -188,8 +201,16 @@ static void add_legend(const struct table_maker *self, struct document *document
     document->has_told_busy |= self->has_busy;
 }
 
+static void add_table(struct table_maker *self, const struct results *results,
+                      struct document *document) {
+    add_head(self, results, document);
+    for (struct entry_group group = { 0 }; table_next_group(results, &group);)
+        add_rows(self, &group, document);
+}
+
 void table_add(struct document *document, const struct results *results,
                const struct table_style *style) {
+    static const struct table_style store_style = { .heading = "the store itself" };
     if (results->count == 0)
         return;
 
@@ -199,9 +220,13 @@ void table_add(struct document *document, const struct results *results,
         return;
     }
 
-    add_head(&self, results, document);
-    for (struct entry_group group = { 0 }; table_next_group(results, &group);)
-        add_rows(&self, &group, document);
+    add_table(&self, results, document);
+    for (size_t i = 0; i < results->count; i++)
+        self.is_of_store |= results->entry[i]->has_store;
+    self.style = &store_style;
+    if (self.is_of_store)
+        add_table(&self, results, document);
+
     add_legend(&self, document);
     free(self.ranked);
 }

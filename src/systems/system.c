@@ -121,13 +121,11 @@ static void on_state(struct system *self, uint8_t id, const char *text) {
     if (!state_line_parse(&self->host, id, text, &line))
         return;
 
-    if (set_has(self->service.store, id)) {
-        service_take_store_state(&self->service, id, &line);
-        return;
-    }
-
-    self->names_leaders |= line.has_leader;
-    const bool has_changed = state_line_report(&self->host, id, &line, self->names_leaders);
+    const bool is_of_store = set_has(self->service.store, id);
+    self->names_leaders |= line.has_leader && !is_of_store;
+    const bool has_changed = is_of_store
+                                 ? service_take_store_state(&self->service, id, &line)
+                                 : state_line_report(&self->host, id, &line, self->names_leaders);
     if (!self->startup.is_ready)
         startup_follow_leader(&self->startup);
     else if (has_changed && set_is_empty(workload_leaders_apart(&self->workload)))
@@ -279,8 +277,7 @@ static void tick(struct system *self) {
     const bool ends_second = self->tick_us % US_PER_S < WRITE_EVERY_US;
 
     /* Of those that may read, these are the clients that are to begin now. */
-    const struct node_set reads =
-        self->is_service ? SET_EMPTY : workload_next_reads(&self->workload);
+    const struct node_set reads = workload_next_reads(&self->workload);
 
     /* Clients write once no member is starting, and always after READY: while a cluster forms,
      * nothing is promised.  The tick of READY itself is left to a fault at time 0. */

@@ -47,6 +47,8 @@ struct verdict {
     struct main_failure failure;
     struct trace_verdict counts;
     struct summary summary;
+    bool has_store;
+    struct summary store; /* see summary_of_store() */
     struct unjudged unjudged;
 
     /* What else verdict_reason() needs. */

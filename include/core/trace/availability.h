@@ -78,3 +78,11 @@ void availability_update(const struct state *self, int64_t t_us, enum outage_cau
 /* Brings `out` up to now_us by ending, in order, each lease that has run out; no event tells of
  * that.  out->until_us is when the first lease of an acting leader ends. */
 void availability_expire(const struct state *self, int64_t now_us, struct availability *out);
+
+/* From t_us on these leaders can act.  Returns whether that is a change. */
+bool availability_take_leaders(const struct state *self, int64_t t_us, struct node_set leaders,
+                               bool are_rivals, struct availability *out);
+
+/* Accounts for the time from the last change of the acting leaders up to until_us: as a split
+ * brain if there were several, and as an outage if there was none. */
+void availability_count_leaders(struct availability *self, int64_t separated_us, int64_t until_us);

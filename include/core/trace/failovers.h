@@ -25,6 +25,7 @@ struct failover {
 
 /* Part of struct availability.  A time that has not happened is TIME_PAST. */
 struct failovers {
+    bool has_many_leaders;
     uint64_t count;
     /* These two are valid if count > 0.  The longest is among those that a fault caused, if there
      * are any: an election after a repair is not what the fault's failover took. */
@@ -42,7 +43,7 @@ struct failovers {
 };
 
 /* Before the first leader. */
-void failovers_init(struct failovers *self);
+void failovers_init(struct failovers *self, bool has_many_leaders);
 /* Takes a command that the state has just applied.  failovers_update() must follow. */
 void failovers_command(struct failovers *self, const struct state *state,
                        const struct command *command);

@@ -140,7 +140,7 @@ struct state {
     uint32_t fence;                  /* the highest fencing token accepted */
     uint64_t broken[PROPERTY_COUNT]; /* violations, including expected ones */
     struct busy busy;
-    OWN_ROOM(15 * 1024);
+    OWN_ROOM(17 * 1024);
     /* For a state that only judges read.  It then has no flights, nor what messages tell of a
      * node: asked, answers, heard, heard_us, heartbeat_us, left_us, pre_vote_us, tried_us and
      * gave_up. */
@@ -278,8 +278,8 @@ static inline bool state_needs_heal(const struct state *self) {
 struct node_set state_component(const struct state *self, uint8_t node);
 /* The component of awake nodes with the most votes, and of several the largest. */
 struct node_set state_connected(const struct state *self);
-/* Is there no path between any two of these nodes? */
-bool state_are_apart(const struct state *self, struct node_set nodes);
+/* Is there no path between any two of these nodes, if only `relays` pass things on? */
+bool state_are_apart(const struct state *self, struct node_set nodes, struct node_set relays);
 /* Are the connected nodes no quorum now, but will be one as soon as the membership has caught up
  * with the kills and revivals?  That happens only under the quorum `active`. */
 bool state_quorum_is_coming(const struct state *self);

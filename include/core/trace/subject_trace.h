@@ -28,7 +28,7 @@ struct subject_trace {
     /* Takes each event, before the rest of the state does. */
     void (*fold)(struct state *state, const struct event *event);
     /* Is called after each event that can have changed who leads, or who reaches whom. */
-    void (*leaders_changed)(struct state *state);
+    void (*leaders_changed)(struct state *state, const struct event *event);
     /* Corrects the availability that follows from the roles by what the subject has measured. */
     void (*measure)(const struct state *state, int64_t now_us, struct availability *out);
     /* Returns what the four numbers of this run are measured by, or NULL for the roles. */

@@ -84,6 +84,14 @@ struct summary summary_unmeasured(void);
 /* Returns the numbers from the start of the run to now_us, which must not be before the state's
  * last event. */
 struct summary summary_of(const struct state *state, int64_t now_us);
+
+/* Likewise for the store of a service.  Returns false, with nothing measured, if the run has no
+ * store or has not started. */
+bool summary_of_store(const struct state *state, int64_t now_us, struct summary *out);
+
+/* For a source: the numbers of the leaders in `availability`, which is summed up to now_us. */
+struct summary summary_by(const struct summary_source *source, const struct state *state,
+                          const struct availability *availability, int64_t now_us);
 /* Returns the nodes that are in a split brain at now_us, or none.  Whatever calls two leaders a
  * split brain asks here: nodes that merely claim to lead are not in one. */
 struct node_set summary_split_brain_at(const struct state *state, int64_t now_us);
@@ -130,6 +138,9 @@ void summary_describe(const struct summary *self, unsigned style, struct text *o
 /* Writes "134 of 551 acknowledged writes lost", "none of 551 acknowledged writes lost" or "551
  * acknowledged writes, not read back".  Writes nothing without counts_writes. */
 void summary_describe_writes(const struct summary *self, struct text *out);
+
+/* Writes "the store: ", its three times, and its lost writes or "lost writes not checked". */
+void summary_describe_store(const struct summary *self, unsigned style, struct text *out);
 
 /* Writes "two nodes claimed to lead for 11.2 s", and if summary_hides_claims() why the split brain
  * is shorter.  Nothing if no two did. */

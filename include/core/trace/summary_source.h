@@ -40,6 +40,8 @@ struct summary_source {
                            const struct stretch_listener *listener);
     /* Writes summary->own as members of the JSON object that holds the summary. */
     void (*write_json)(struct writer *out, const struct summary *summary);
+    /* Answers summary_of_store(). */
+    bool (*measure_store)(const struct state *state, int64_t now_us, struct summary *out);
 };
 
 /* Returns the source of this run's numbers; never NULL. */

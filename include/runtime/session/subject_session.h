@@ -37,7 +37,8 @@ struct unfinished {
 
     /* An own command that is given when the scenario is over, or NULL. */
     const struct command_info *last_command;
-    const char *result; /* of that command, which needs a leader; NULL if none is missing */
+    const char *result; /* of that command, or NULL if none is missing */
+    bool needs_leader;  /* for that result */
     int64_t asked_us;   /* when it was last given, or TIME_NEVER */
 };
 

@@ -91,8 +91,9 @@ static unsigned targets_of_form(const struct fault_form *form, const struct trac
     if (form_has(form, TRAIT_UNAIMED))
         return suits_unaimed(form, header) ? TARGET(LEADER) : 0;
 
-    /* A service keeps its lock on the disk of the store. */
-    if (is_of_disk && system_setup(header)->store_nodes > 0)
+    /* A service keeps its lock on the disk of the store, and only that has a manager or server. */
+    const bool is_of_component = form->family == FAMILY_MANAGER || form->family == FAMILY_SERVER;
+    if ((is_of_disk || is_of_component) && system_setup(header)->store_nodes > 0)
         return system_setup(header)->store_nodes > 1 ? TARGET(STORE_LEADER) : TARGET(STORE);
     if (form_has(form, TRAIT_DAMAGES))
         return count_members(header) >= 3 ? TARGET(LEADER) | TARGET(NEXT) : 0;

@@ -85,7 +85,7 @@ static void put_repairs(struct script_writer *self, const struct aimed_fault *fa
 
 static void put_recovery(struct script_writer *self, int after_tenths) {
     put_expectation(self, after_tenths, "single leader");
-    if (system_setup(self->header)->has_clients)
+    if (header_limits_losses(self->header))
         put_expectation(self, 0, "writes");
 }
 
@@ -98,7 +98,7 @@ static void put_checks(struct script_writer *self) {
 
     /* The monitor judges what is lost.  After a mere `read`, the next fault would not wait for it.
      */
-    if (system_setup(self->header)->has_clients)
+    if (header_limits_losses(self->header))
         put(self, 0, "wait nothing lost");
 }
 

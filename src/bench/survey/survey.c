@@ -102,12 +102,14 @@ static void plan_run(struct survey *self, const struct fault_form *fault,
 /* Can the system have the fault, on this machine?  If not, *info says why. */
 static enum err check_fault(struct survey *self, const struct fault_form *fault,
                             struct err_info *info) {
-    if (is_of_service(self->request))
-        return ERR_NONE;
-
     struct survey_row row;
     struct campaign_run run = { .own = &row };
     plan_run(self, fault, &run);
+    if (is_of_service(self->request)) {
+        struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
+        survey_fault_add_beginning(fault, (struct form_words){ 0 }, &statements);
+        survey_script_of_statements(statements.data, &self->scenario);
+    }
 
     struct statement_error error;
     if (scenario_suits(&self->scenario, &run.spec.header, &error, 1) > 0)

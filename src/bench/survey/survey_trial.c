@@ -131,14 +131,6 @@ static bool awaits_lease(const struct service_trial *self) {
 
 /* ---- what is so ---- */
 
-static uint8_t serving_store(const struct monitor *monitor) {
-    return state_serving_store(&monitor->state, header_store(&monitor->header));
-}
-
-static bool is_store_away(const struct monitor *monitor) {
-    return system_setup(&monitor->header)->store_nodes > 0 && serving_store(monitor) == NODE_NONE;
-}
-
 /* Is a node still starting after the repair, or is a copy waiting for TCP to try again? */
 static bool is_any_behind(const struct state *state) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -189,7 +181,7 @@ static void follow_takeover(struct trial_takeover *self, const struct work *work
 /* Keeps the longest outage.  What lies before the return of the store is not the service's. */
 static void follow_outage(struct service_trial *self, const struct monitor *monitor,
                           int64_t now_us) {
-    if (is_store_away(monitor))
+    if (state_store_is_away(&monitor->state))
         self->store_away_us = now_us;
 
     const struct work_gap gap = work_cost(&system_state(&monitor->state)->work, now_us).last;
@@ -405,7 +397,7 @@ static const char *during_recovery(struct service_trial *self, const struct moni
                                    int64_t now_us) {
     const struct state *state = &monitor->state;
     const bool must_go_on = recovery_awaits_lease(self, now_us);
-    if (is_store_away(monitor))
+    if (state_store_is_away(&monitor->state))
         return await_store(self, monitor, now_us);
 
     /* A store may give each lease its full time again when it is back, and TCP's pause before its
@@ -513,7 +505,7 @@ const char *trial_next(struct service_trial *self, const struct monitor *monitor
 
     switch (self->stage) {
     case TRIAL_START:
-        self->store_leader = serving_store(monitor);
+        self->store_leader = set_first(system_state(&monitor->state)->store.leaders);
         return ask(self, beginning(self));
     case TRIAL_FAULT:
         follow_outage(self, monitor, now_us);

@@ -71,8 +71,9 @@ static bool is_between_episodes(const struct trial_watch *self, const struct pla
 /* The repair may lose more writes, and a split brain may yet turn out to have lost some. */
 static bool may_lose_writes(const struct session *session) {
     const struct main_failure *failure = &session->monitor.main_failure;
-    return system_setup(&session->header)->has_clients && failure->is_violation &&
-           (failure->property == PROPERTY_W1 || failure->property == PROPERTY_S2);
+    return header_limits_losses(&session->header) && failure->is_violation &&
+           (failure->property == PROPERTY_W1 || failure->property == PROPERTY_W2 ||
+            failure->property == PROPERTY_S2);
 }
 
 static int64_t steer(void *context, struct run *run) {

@@ -277,6 +277,18 @@ static void count_open(struct results *results, const struct campaign_run *run) 
                                     verdict_reason(&result->verdict, NULL).data));
 }
 
+/* A run that passes has no entry, but the damage to its store is not to be hidden. */
+static void note_store(struct results *results, const struct campaign_run *run) {
+    const struct summary *store = &run->result.verdict.store;
+    if (store->lost_writes <= 0 && store->split_brain_us <= 0)
+        return;
+
+    struct text note = text_local(REMARKS_BYTES);
+    text_addf(&note, "%s passed; ", run->name);
+    summary_describe_store(store, SUMMARY_ASCII, &note);
+    results_add_lines(results, &results->notes, note.data);
+}
+
 static void take_seed(struct cluster_search *self, struct campaign_run *run) {
     struct results *results = &self->reporter->results;
     const struct verdict *verdict = &run->result.verdict;
@@ -291,6 +303,7 @@ static void take_seed(struct cluster_search *self, struct campaign_run *run) {
     }
 
     if (verdict->exit == EXIT_HOLDS) {
+        note_store(results, run);
         results->total[TOTAL_CLUSTERS_PASSED]++;
         results->total[TOTAL_CLUSTERS_NOT_REJOINED] += trial_of(run)->has_lost_node;
     } else {

@@ -69,7 +69,10 @@ struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, uint64_
     };
 
     text_copy(self.gave_up, sizeof self.gave_up, monitor->gave_up);
+    self.has_store = summary_of_store(state, now_us, &self.store);
     self.summary.machine_busy |= monitor->is_in_doubt;
+    for (int i = 0; i < SUMMARY_TIMES; i++)
+        self.summary.machine_busy |= self.store.is_busy[i];
     for (int i = 0; i < PROPERTY_COUNT; i++)
         self.has_violation |= state->broken[i] > 0;
 

@@ -156,7 +156,8 @@ static struct phrase split_brain(const struct state *state, struct node_set lead
     const struct phrase who = with_lease_terms(state, leaders);
     out->tone = SITUATION_BAD;
     out->remedy = REMEDY_ASK_WHY;
-    if (state->elect.policy == QUORUM_NONE && state_are_apart(state, leaders))
+    if (state->elect.policy == QUORUM_NONE &&
+        state_are_apart(state, leaders, set_all(state->elect.nodes)))
         return why_phrase("each side has its own leader, because none needs a majority");
 
     for (uint8_t node = 0; node < state->elect.nodes; node++) {

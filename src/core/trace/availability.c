@@ -12,9 +12,7 @@
 #include "core/trace/state.h"
 #include "core/trace/subject_trace.h"
 
-/* Accounts for the time from the last change of the acting leaders up to until_us: as a split
- * brain if there were several, and as an outage if there was none. */
-static void count_leaders(struct availability *self, int64_t separated_us, int64_t until_us) {
+void availability_count_leaders(struct availability *self, int64_t separated_us, int64_t until_us) {
     const int64_t length_us = until_us - self->since_us;
     if (self->are_rivals)
         self->split_us += time_min(separated_us, until_us) - time_min(separated_us, self->since_us);
@@ -92,6 +90,18 @@ static void note_split_brain(const struct state *self, struct availability *out)
         out->harmful = out->able;
 }
 
+bool availability_take_leaders(const struct state *self, int64_t t_us, struct node_set leaders,
+                               bool are_rivals, struct availability *out) {
+    if (set_equal(leaders, out->leaders) && are_rivals == out->are_rivals)
+        return false;
+
+    availability_count_leaders(out, self->separated_us, t_us);
+    out->are_rivals = are_rivals;
+    out->leaders = leaders;
+    out->since_us = t_us;
+    return true;
+}
+
 void availability_update(const struct state *self, int64_t t_us, enum outage_cause cause,
                          uint8_t node, struct availability *out) {
     const struct node_set all = set_all(self->elect.nodes);
@@ -119,14 +129,9 @@ void availability_update(const struct state *self, int64_t t_us, enum outage_cau
 
     note_split_brain(self, out);
     update_downtime(self, t_us, cause, node, leaders, was_able, out);
-    const bool are_rivals = state_leaders_conflict(self, leaders);
-    if (set_equal(leaders, out->leaders) && are_rivals == out->are_rivals)
+    if (!availability_take_leaders(self, t_us, leaders, state_leaders_conflict(self, leaders), out))
         return;
 
-    count_leaders(out, self->separated_us, t_us);
-    out->are_rivals = are_rivals;
-    out->leaders = leaders;
-    out->since_us = t_us;
     out->cause = cause;
     out->node = node;
 }
@@ -145,7 +150,7 @@ void availability_expire(const struct state *self, int64_t now_us, struct availa
 struct availability state_availability(const struct state *self, int64_t now_us) {
     struct availability out = self->availability;
     availability_expire(self, now_us, &out);
-    count_leaders(&out, self->separated_us, now_us);
+    availability_count_leaders(&out, self->separated_us, now_us);
     count_able(&out, now_us);
 
     const struct subject_trace *own = subject_trace_of(self->subject);

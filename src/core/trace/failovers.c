@@ -33,8 +33,10 @@ static void begin_reign(struct failovers *self, uint8_t leader) {
         self->cut_us[i] = TIME_PAST;
 }
 
-void failovers_init(struct failovers *self) {
-    *self = (struct failovers){ .first_leader = NODE_NONE, .faulted_us = TIME_PAST };
+void failovers_init(struct failovers *self, bool has_many_leaders) {
+    *self = (struct failovers){ .has_many_leaders = has_many_leaders,
+                                .first_leader = NODE_NONE,
+                                .faulted_us = TIME_PAST };
     begin_reign(self, NODE_NONE);
 }
 
@@ -120,7 +122,7 @@ static void prefer_sure_fault(struct failovers *self, const struct state *state,
 
 void failovers_command(struct failovers *self, const struct state *state,
                        const struct command *command) {
-    if (self->leader == NODE_NONE || state->has_many_leaders)
+    if (self->leader == NODE_NONE || self->has_many_leaders)
         return;
 
     if (command_disturbs(command))
@@ -256,7 +258,7 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
     if (state->separated_us < t_us)
         return;
 
-    if (state->has_many_leaders) {
+    if (self->has_many_leaders) {
         follow_primaries(self, t_us, leaders);
         return;
     }

@@ -432,10 +432,9 @@ struct node_set state_connected(const struct state *self) {
     return best;
 }
 
-bool state_are_apart(const struct state *self, struct node_set nodes) {
+bool state_are_apart(const struct state *self, struct node_set nodes, struct node_set relays) {
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
-        const struct node_set side = cuts_group(&self->cuts, set_all(self->elect.nodes), i);
-        if (set_count(set_and(side, nodes)) > 1)
+        if (set_has(nodes, i) && set_count(set_and(cuts_group(&self->cuts, relays, i), nodes)) > 1)
             return false;
     }
     return true;

@@ -72,7 +72,7 @@ void state_init(struct state *self, const struct trace_header *header) {
     /* The membership's versions count from 1. */
     self->version = 1;
     self->availability.until_us = TIME_NEVER;
-    failovers_init(&self->availability.failovers);
+    failovers_init(&self->availability.failovers, self->has_many_leaders);
     self->ready_us = subject->has_start_up ? TIME_NEVER : 0;
     self->separated_us = TIME_NEVER;
 
@@ -394,7 +394,7 @@ void state_event(struct state *self, const struct event *event) {
         *now = (struct availability){ .since_us = event->t_us,
                                       .able_us = event->t_us,
                                       .leaders = now->leaders };
-        failovers_init(&now->failovers);
+        failovers_init(&now->failovers, self->has_many_leaders);
         availability_update(self, event->t_us, OUTAGE_START, NODE_NONE, now);
         break;
     default:
@@ -407,7 +407,7 @@ void state_event(struct state *self, const struct event *event) {
             settle_voters(self);
         availability_update(self, event->t_us, causes[event->kind], event->node, now);
         if (own->leaders_changed != NULL)
-            own->leaders_changed(self);
+            own->leaders_changed(self, event);
     }
 
     self->events++;

@@ -56,20 +56,20 @@ static void take_failovers(struct summary *self, const struct availability *avai
 }
 
 /* Returns the four numbers, as yet without regard to a busy machine. */
-static struct summary measure(const struct state *state, const struct availability *availability,
-                              int64_t now_us) {
+static struct summary measure(const struct summary_source *source, const struct state *state,
+                              const struct availability *availability, int64_t now_us) {
     struct summary self = summary_unmeasured();
-    self.has_many_leaders = state->has_many_leaders;
+    self.has_many_leaders = availability->failovers.has_many_leaders;
     self.is_polled = state->subject->is_polled;
-    self.source = summary_source_of(state);
+    self.source = source;
     self.leadership = LEADERSHIP_NEVER;
 
     if (state_is_ready(state) && availability->failovers.leader != NODE_NONE) {
         take_failovers(&self, availability, now_us);
-        if (state->has_many_leaders && self.leadership != LEADERSHIP_VACANT)
+        if (self.has_many_leaders && self.leadership != LEADERSHIP_VACANT)
             self.leadership = LEADERSHIP_SHARED;
         self.claimed_us = availability->split_us;
-        self.goes_on[SUMMARY_SPLIT_BRAIN] = !set_is_empty(summary_split_brain_at(state, now_us));
+        self.goes_on[SUMMARY_SPLIT_BRAIN] = !set_is_empty(source->split_brain_at(state, now_us));
     }
 
     self.source->measure(&self, state, now_us);
@@ -109,7 +109,8 @@ static void add_waiting_in_outage(struct waiting_within *self, const struct outa
 }
 
 /* Finds the waiting within those stretches that the state still knows. */
-static struct waiting_within find_waiting(const struct state *state, const struct availability *now,
+static struct waiting_within find_waiting(const struct summary_source *source,
+                                          const struct state *state, const struct availability *now,
                                           int64_t now_us) {
     const int64_t failover_us = state->elect.timers.vote_timeout_us;
     const struct failover *longest = &now->failovers.longest;
@@ -119,7 +120,6 @@ static struct waiting_within find_waiting(const struct state *state, const struc
     add_waiting(&found, SUMMARY_FAILOVER, longest->from_us, longest->length_us,
                 longest->is_by_fault ? 0 : failover_us);
 
-    const struct summary_source *source = summary_source_of(state);
     if (source->tell_stretches != NULL) {
         source->tell_stretches(state, now_us,
                                &(struct stretch_listener){ on_waiting_stretch, &found });
@@ -138,7 +138,7 @@ static struct waiting_within find_waiting(const struct state *state, const struc
  * knows is taken to have been as busy as the run on average. */
 static void mark_busy(struct summary *self, const struct state *state,
                       const struct availability *now, int64_t now_us) {
-    const struct waiting_within found = find_waiting(state, now, now_us);
+    const struct waiting_within found = find_waiting(self->source, state, now, now_us);
     const int64_t run_us = now_us - found.ready_us;
     const int64_t in_run_us = busy_waited_us(&state->busy, found.ready_us, now_us);
     self->core_wait_us = busy_waited_us(&state->busy, TIME_PAST, now_us);
@@ -158,15 +158,27 @@ static void mark_busy(struct summary *self, const struct state *state,
     self->machine_busy |= !has_times && busy_changes_time(in_run_us, run_us);
 }
 
-struct summary summary_of(const struct state *state, int64_t now_us) {
-    const struct availability availability = state_availability(state, now_us);
-    struct summary self = measure(state, &availability, now_us);
-    self.is_split_timeless = self.split_brain_us == 0 && !self.goes_on[SUMMARY_SPLIT_BRAIN] &&
-                             (state->broken[PROPERTY_S2] > 0 || !set_is_empty(self.split_nodes));
+struct summary summary_by(const struct summary_source *source, const struct state *state,
+                          const struct availability *availability, int64_t now_us) {
+    struct summary self = measure(source, state, availability, now_us);
     self.knows_machine = true;
     if (state->busy.span_count > 0)
-        mark_busy(&self, state, &availability, now_us);
+        mark_busy(&self, state, availability, now_us);
     return self;
+}
+
+struct summary summary_of(const struct state *state, int64_t now_us) {
+    const struct availability availability = state_availability(state, now_us);
+    struct summary self = summary_by(summary_source_of(state), state, &availability, now_us);
+    self.is_split_timeless = self.split_brain_us == 0 && !self.goes_on[SUMMARY_SPLIT_BRAIN] &&
+                             (state->broken[PROPERTY_S2] > 0 || !set_is_empty(self.split_nodes));
+    return self;
+}
+
+bool summary_of_store(const struct state *state, int64_t now_us, struct summary *out) {
+    const struct summary_source *source = summary_source_of(state);
+    *out = summary_unmeasured();
+    return source->measure_store != NULL && source->measure_store(state, now_us, out);
 }
 
 struct node_set summary_split_brain_at(const struct state *state, int64_t now_us) {
@@ -303,6 +315,16 @@ void summary_describe_writes(const struct summary *self, struct text *out) {
         text_addf(out, "%s of %s acknowledged write%s lost",
                   self->lost_writes == 0 ? "none" : summary_cell(self, SUMMARY_LOST_WRITES).data,
                   all.data, ending);
+}
+
+void summary_describe_store(const struct summary *self, unsigned style, struct text *out) {
+    text_add(out, "the store: ");
+    summary_describe(self, style, out);
+    text_add(out, (style & SUMMARY_ASCII) != 0 ? ", " : " · ");
+    if (self->lost_writes == SUMMARY_UNMEASURED)
+        text_add(out, "lost writes not checked");
+    else
+        summary_describe_writes(self, out);
 }
 
 void summary_describe_claims(const struct summary *self, struct text *out) {

@@ -218,7 +218,8 @@ static bool line_may_give_up(const struct session *self) {
 /* Does a run whose scenario is over still need a leader, for a result or because it settles? */
 static bool end_needs_leader(const struct session *self) {
     const struct state *state = &self->monitor.state;
-    const bool lacks_result = session_unfinished(self).result != NULL;
+    const struct unfinished unfinished = session_unfinished(self);
+    const bool lacks_result = unfinished.result != NULL && unfinished.needs_leader;
     return !set_is_empty(state_awake(state)) && (lacks_result || self->settles);
 }
 
@@ -234,7 +235,7 @@ int64_t session_give_up_us(const struct session *self) {
         return TIME_NEVER;
 
     /* Leaders that come and go must not keep the run going. */
-    const int64_t last_us = session_unfinished(self).last_command != NULL
+    const int64_t last_us = session_unfinished(self).needs_leader
                                 ? monitor_open_us(&self->monitor, self->over_us)
                                 : self->over_us + patience_us;
     return time_min(since_us + patience_us, last_us);

@@ -237,8 +237,7 @@ void network_follow_links(struct network *self, const struct command *command) {
                             short_names(command->who).data));
 
     follow_interfaces(self, command);
-    outside_follow(&self->outside, &ring->cuts, command,
-                   set_first(query_with_role(self->host, "leader")));
+    outside_follow(&self->outside, &ring->cuts, command, set_first(query_leaders(self->host)));
 }
 
 bool network_needs_heal(const struct network *self) {

@@ -28,13 +28,12 @@
 #include "systems/subject/trace/writes.h"
 
 void actions_init(struct actions *self, struct host *host, const struct system_config *config) {
-    const struct node_set store = header_store(&host->header);
     *self = (struct actions){ .host = host,
                               .server_stop_signal = config->server_stop_signal,
                               .owes_before_start = config->has_before_start,
                               .owes_after_start = config->has_after_start };
     if (config->verb_command[0] != '\0')
-        self->nodes = set_is_empty(store) ? set_all(host->header.elect.nodes) : store;
+        self->nodes = header_system_nodes(&host->header);
 }
 
 static struct ring *ring_of(const struct actions *self) {

@@ -165,7 +165,7 @@ void environment_of_member(const struct trace_header *header, const struct syste
     environment_add(out, MEMBER_MANAGER_VARIABLE, setup->component[COMPONENT_MANAGER]);
     environment_add(out, MEMBER_SERVER_VARIABLE, setup->component[COMPONENT_SERVER]);
 
-    const bool has_client = set_has(kinds_with_client(kinds, header->elect.nodes), node);
+    const bool has_client = set_has(header_client_nodes(header), node);
     for (int i = 0; i < JOB_COUNT; i++) {
         if (has_client || (i != JOB_WRITE && i != JOB_READ && i != JOB_LOOKUP))
             add_command(out, member_job_variables[i], config->command[i],

@@ -14,6 +14,7 @@
 #include "runtime/program/host.h"
 #include "runtime/program/process.h"
 #include "systems/node/sandbox.h"
+#include "systems/subject/trace/setup.h"
 
 uint8_t query_node_named(const struct host *host, char *word) {
     word[strcspn(word, ":")] = '\0';
@@ -32,18 +33,21 @@ struct node_set query_running(const struct host *host) {
             set = set_with(set, id);
     }
 
-    return set;
+    return set_and(set, header_system_nodes(&host->header));
 }
 
 struct node_set query_with_role(const struct host *host, const char *role) {
     struct node_set set = SET_EMPTY;
     for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
-        const bool has = text_equal(host->node[id].reported.role, role);
-        if (has && ring_runs(&host->sim.ring, id))
+        if (text_equal(host->node[id].reported.role, role))
             set = set_with(set, id);
     }
 
-    return set;
+    return set_and(set, query_running(host));
+}
+
+struct node_set query_leaders(const struct host *host) {
+    return query_with_role(host, header_leading_role(&host->header));
 }
 
 struct node_set query_without_role(const struct host *host) {
@@ -52,11 +56,11 @@ struct node_set query_without_role(const struct host *host) {
 }
 
 bool query_has_many_leaders(const struct host *host) {
-    return programs_have_many_leaders(&host->header.programs);
+    return header_has_many_primaries(&host->header);
 }
 
 struct node_set query_distinct_leaders(const struct host *host) {
-    const struct node_set leaders = query_with_role(host, "leader");
+    const struct node_set leaders = query_leaders(host);
     if (!query_has_many_leaders(host))
         return leaders;
 

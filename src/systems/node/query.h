@@ -13,11 +13,15 @@
  * word. */
 uint8_t query_node_named(const struct host *host, char *word);
 
-/* Returns the nodes that are alive and not paused. */
+/* Returns the nodes that are alive and not paused.  Here and below, the copies of a service are
+ * left out. */
 struct node_set query_running(const struct host *host);
 
 /* Returns the running nodes that have this role. */
 struct node_set query_with_role(const struct host *host, const char *role);
+
+/* Returns the running nodes that claim to lead. */
+struct node_set query_leaders(const struct host *host);
 
 /* Returns the running members that are starting, or whose role is unknown. */
 struct node_set query_without_role(const struct host *host);

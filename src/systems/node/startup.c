@@ -33,7 +33,10 @@ void startup_init(struct startup *self, struct host *host, struct actions *actio
         .limit_us = header_start_us(header),
         .owes_switchover = system_setup(header)->moves_first_leader,
     };
-    first_leader_init(&self->first_leader, header->elect.timers.vote_timeout_us);
+
+    /* While the copies of a service start, the leader of their store has time to prove itself. */
+    first_leader_init(&self->first_leader,
+                      service != NULL ? 0 : header->elect.timers.vote_timeout_us);
 }
 
 bool startup_take_line(struct startup *self, uint8_t id, const char *line) {
@@ -41,7 +44,7 @@ bool startup_take_line(struct startup *self, uint8_t id, const char *line) {
 }
 
 void startup_follow_leader(struct startup *self) {
-    const struct node_set leaders = query_with_role(self->host, "leader");
+    const struct node_set leaders = query_leaders(self->host);
     if (query_has_many_leaders(self->host)) {
         /* Primaries that join the first one do not end its time. */
         const uint8_t first = self->first_leader.node;
@@ -119,26 +122,41 @@ static uint8_t describe_system(const struct startup *self, bool has_begun, struc
     } else if (!query_add_lack_of_leader(self->host, out)) {
         text_addf(out, "%s leads, and must last %s", node_name(first->node),
                   short_seconds(first->needs_us).data);
-    } else if (has_begun && set_is_empty(query_with_role(self->host, "leader"))) {
+    } else if (has_begun && set_is_empty(query_leaders(self->host))) {
         for (uint8_t id = 0; id < self->host->header.elect.nodes; id++)
             text_addf(out, "%s%s %s", id > 0 ? ", " : " (", node_name(id),
                       self->host->node[id].reported.role);
         text_add_char(out, ')');
     }
 
-    return 0;
+    return set_first(header_system_nodes(&self->host->header));
+}
+
+static void describe_with_log(const struct startup *self, struct text *out) {
+    const uint8_t suspect = describe_system(self, true, out);
+    if (suspect != NODE_NONE)
+        query_add_log_end(self->host, suspect, out);
+}
+
+/* Is it the system's nodes that are waited for, rather than the copies of a service? */
+static bool awaits_system(const struct startup *self) {
+    return self->service == NULL ||
+           (!set_is_empty(self->service->store) && !self->service->copy[0].is_wanted);
 }
 
 void startup_describe(const struct startup *self, bool has_begun, struct text *out) {
-    if (self->service != NULL)
+    if (!awaits_system(self)) {
         service_describe_start(self->service, out);
-    else
-        (void)describe_system(self, has_begun, out);
+        return;
+    }
+
+    text_add(out, self->service != NULL ? "in the store, " : "");
+    (void)describe_system(self, has_begun, out);
 }
 
 bool startup_is_broken(const struct startup *self) {
     const bool client_fails = has_formed(self) && workload_fails_to_start(self->workload);
-    return !self->is_ready && (client_fails || (self->service == NULL && state_crashes(self)));
+    return !self->is_ready && awaits_system(self) && (client_fails || state_crashes(self));
 }
 
 /* ---- ten times a second ---- */
@@ -197,9 +215,7 @@ static void check_ready(struct startup *self) {
         return;
 
     text_addf(&text, "the cluster has not started within %s: ", short_seconds(self->limit_us).data);
-    const uint8_t suspect = describe_system(self, true, &text);
-    if (suspect != NODE_NONE)
-        query_add_log_end(self->host, suspect, &text);
+    describe_with_log(self, &text);
 
     if (!state_crashes(self))
         host_missed_limit(self->host, ring->now_us);
@@ -207,19 +223,23 @@ static void check_ready(struct startup *self) {
     self->limit_us = TIME_NEVER;
 }
 
-/* Lets a service do what is due, and holds its store to the limit. */
+/* Holds the store of a service to the limit, and then lets the service do what is due. */
 static enum err tick_service(struct startup *self, struct err_info *info) {
-    self->service->is_disturbed = self->limit_us == TIME_NEVER;
-    const enum err err = service_tick(self->service, info);
-    self->is_ready = self->service->is_ready;
-    if (err != ERR_NONE || self->service->copy[0].is_wanted ||
-        self->host->sim.ring.now_us < self->limit_us)
+    startup_follow_leader(self);
+    if (!awaits_system(self) || (has_formed(self) && workload_has_started(self->workload))) {
+        self->service->is_disturbed = self->limit_us == TIME_NEVER;
+        const enum err err = service_tick(self->service, info);
+        self->is_ready = self->service->is_ready;
         return err;
+    }
+
+    if (self->host->sim.ring.now_us < self->limit_us)
+        return ERR_NONE;
 
     struct text text = text_in(info->text, sizeof info->text);
-    text_addf(&text, "the store has not started within %s (--set patience)",
+    text_addf(&text, "the store has not started within %s (--set patience): ",
               short_seconds(self->limit_us).data);
-    query_add_log_end(self->host, set_first(self->service->store), &text);
+    describe_with_log(self, &text);
     return ERR_USAGE;
 }
 

@@ -53,6 +53,7 @@ const struct subject subject_service = {
     .tui = &service_tui,
     .report = &service_report,
     .exempt_properties = UNSEEN_PROPERTIES,
+    .own_properties = service_properties,
     .reports_roles = true,
     .is_polled = true,
     .names_messages = true,

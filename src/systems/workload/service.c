@@ -118,13 +118,17 @@ void service_follow_lives(struct service *self) {
 static const char *store_role(const struct service *self, const char *role, bool leads) {
     if (text_equal(role, ROLE_NAME_STARTING) || text_equal(role, ROLE_NAME_UNKNOWN))
         return role;
-    return leads && set_count(self->store) > 1 ? ROLE_NAME_STORE_LEADER : "store";
+    if (text_equal(role, ROLE_NAME_EXITED) || text_equal(role, "stopped"))
+        return ROLE_NAME_UNKNOWN;
+    return leads ? header_leading_role(&self->host->header) : "store";
 }
 
-void service_take_store_state(struct service *self, uint8_t node, const struct state_line *line) {
+bool service_take_store_state(struct service *self, uint8_t node, const struct state_line *line) {
     struct parsed_line state = { .fields = STATE_HAS_ROLE };
     text_copy(state.role, sizeof state.role, store_role(self, line->role, line->leads));
+    const bool has_changed = !text_equal(state.role, role_of(self, node));
     host_state(self->host, node, &state);
+    return has_changed;
 }
 
 /* Returns when a copy that was started at begun_us is taken to compete for the lock.  Several start
@@ -348,29 +352,11 @@ bool service_emit_line(struct service *self) {
 
 /* ---- the start ---- */
 
-/* Returns the running nodes of the store that do not serve yet. */
-static struct node_set starting_store(const struct service *self) {
-    struct node_set starting = SET_EMPTY;
-    bool has_leader = set_count(self->store) == 1;
-    for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (!set_has(self->store, i))
-            continue;
-
-        has_leader |= text_equal(role_of(self, i), ROLE_NAME_STORE_LEADER);
-        if (!ring_of(self)->node[i].alive || !text_starts(role_of(self, i), "store"))
-            starting = set_with(starting, i);
-    }
-
-    return set_is_empty(starting) && !has_leader ? self->store : starting;
-}
-
 static void start_copies(struct service *self) {
     const bool is_all =
         set_is_empty(self->store) || has_worked(self) ||
         ring_of(self)->now_us >= time_plus(self->copy[0].first_begun_us, ALONE_US) ||
         !ring_of(self)->node[0].alive;
-    if (!self->copy[0].is_wanted && !set_is_empty(starting_store(self)))
-        return;
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (!set_has(self->copies, i) || self->copy[i].is_wanted || (i > 0 && !is_all))
@@ -412,9 +398,7 @@ static enum work_kind first_pattern(const struct service *self) {
 }
 
 void service_describe_start(const struct service *self, struct text *out) {
-    if (!self->copy[0].is_wanted)
-        text_addf(out, "the store (%s) is still starting", short_names(starting_store(self)).data);
-    else if (!has_worked(self))
+    if (!has_worked(self))
         text_addf(out, "no line of the service has matched %s",
                   patterns_option(first_pattern(self)));
     else if (!set_is_empty(starting_copies(self)))
@@ -477,7 +461,7 @@ static enum err check_start(const struct service *self, struct err_info *info) {
     const int64_t now_us = ring_of(self)->now_us;
     const struct node_set workers = all_at_work(self, CHANGES_MOST);
     const int64_t limit_us = header_start_us(&self->host->header);
-    if (self->copy[0].is_wanted && !has_worked(self))
+    if (!has_worked(self))
         return will_not_match(self) ? refuse_pattern(self, info) : ERR_NONE;
 
     if (!set_is_empty(workers))

@@ -69,8 +69,8 @@ void service_follow_lives(struct service *self);
 /* Takes a line from a member.  Returns false if it is none that only a copy sends. */
 bool service_take_line(struct service *self, uint8_t node, const char *line);
 /* Takes the state of a node of the store.  Its own terms and votes are left out: they have nothing
- * to do with who holds the lock. */
-void service_take_store_state(struct service *self, uint8_t node, const struct state_line *line);
+ * to do with who holds the lock.  Returns whether its role has changed. */
+bool service_take_store_state(struct service *self, uint8_t node, const struct state_line *line);
 
 /* Is there space for another line? */
 static inline bool service_has_space(const struct service *self) {
@@ -79,8 +79,8 @@ static inline bool service_has_space(const struct service *self) {
 /* Emits the oldest line, if no older one can come any more.  Returns whether it did. */
 bool service_emit_line(struct service *self);
 
-/* Does what is due ten times a second, and emits READY when the service has started.  ERR_USAGE: it
- * cannot be judged, as when no line matches; *info then says why. */
+/* Once the store has started: does what is due ten times a second, and emits READY when the service
+ * has started.  ERR_USAGE: it cannot be judged, as when no line matches; *info then says why. */
 enum err service_tick(struct service *self, struct err_info *info);
 /* Adds why the service has not started yet. */
 void service_describe_start(const struct service *self, struct text *out);

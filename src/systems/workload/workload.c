@@ -45,11 +45,6 @@ static struct clients *clients_of(struct workload *self) {
     return &self->clients;
 }
 
-/* Returns the nodes on which a client runs, if the system has clients. */
-static struct node_set with_client(const struct workload *self) {
-    return kinds_with_client(&self->host->header.programs.kinds, self->host->header.elect.nodes);
-}
-
 void workload_forget(struct workload *self, uint8_t id) {
     clients_forget(clients_of(self), id);
     self->complaint[id][0] = '\0';
@@ -129,7 +124,7 @@ void workload_report(struct workload *self) {
 /* ---- writing ---- */
 
 void workload_drive_client(struct workload *self, uint8_t client, bool is_ready) {
-    if (client != CLIENT_OUTSIDE && !set_has(with_client(self), client))
+    if (client != CLIENT_OUTSIDE && !set_has(header_client_nodes(&self->host->header), client))
         return;
 
     const size_t to_write = clients_next_write(clients_of(self), client);
@@ -194,7 +189,7 @@ uint8_t workload_describe_start(const struct workload *self, struct text *out) {
     }
 
     text_add(out, "no client answers a write with `yes` (--client none runs without)");
-    return 0;
+    return set_first(header_client_nodes(&self->host->header));
 }
 
 /* ---- reading back ---- */
@@ -244,9 +239,9 @@ static struct node_set readers(const struct workload *self) {
         return SET_EMPTY;
 
     /* One of many primaries that has lost that role may refuse to be read. */
-    const struct node_set able = set_and(near, with_client(self));
+    const struct node_set able = set_and(near, header_client_nodes(&self->host->header));
     if (query_has_many_leaders(self->host))
-        return set_and(able, query_with_role(self->host, "leader"));
+        return set_and(able, query_leaders(self->host));
 
     /* With these roles, the server beside a client may have nothing to read from. */
     static const char *const idle_roles[] = { ROLE_NAME_EXITED, "stopped", "spare",
@@ -258,8 +253,7 @@ static struct node_set readers(const struct workload *self) {
 }
 
 struct node_set workload_next_reads(struct workload *self) {
-    return clients_next_reads(clients_of(self), readers(self),
-                              query_with_role(self->host, "leader"));
+    return clients_next_reads(clients_of(self), readers(self), query_leaders(self->host));
 }
 
 void workload_describe_reading(const struct workload *self, struct text *out) {

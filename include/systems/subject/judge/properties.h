@@ -1,10 +1,11 @@
-/* The properties that a real system brings. */
+/* The properties that a real system or a service brings. */
 #pragma once
 
 #include "core/trace/property.h"
 
-extern const struct property_info system_properties[];
+extern const struct property_info system_properties[], service_properties[];
 
 /* Their numbers depend on the list of subjects, and so are no constants. */
 #define PROPERTY_W1 property_by_name("durability")
 #define PROPERTY_R1 property_by_name("fresh-reads")
+#define PROPERTY_W2 property_by_name("store-durability")

@@ -6,17 +6,25 @@
 #include "core/base/time.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
-#include "runtime/threads/cluster.h"
 #include "systems/subject/session/systems.h"
 
 /* The defaults of -n and --set failover.  A service's lease is not known. */
 #define SERVICE_COPIES SYSTEM_NODES
 #define SERVICE_FAILOVER_US (10 * US_PER_S)
 
-/* Checks the options of a service, and that it and its store can be run.  Fills in the settings
- * that were not given, and adds the store's nodes to settings->nodes.  ERR_USAGE says what is wrong
- * or not installed. */
-enum err stores_complete(struct settings *settings, struct err_info *info);
+struct system_config;
+struct system_file;
+
+/* Checks that a service has its command, its store and its patterns.  ERR_USAGE. */
+enum err stores_check_options(const struct settings *settings, struct err_info *info);
+
+/* Finds the file that --store names.  For `none`, its head is empty.  ERR_USAGE. */
+enum err stores_find(const char *command, struct system_file *out, struct err_info *info);
+
+/* Decides how many copies and nodes of the store there are, and makes settings->nodes their sum.
+ * ERR_USAGE. */
+enum err stores_add_nodes(const struct system_file *file, struct settings *settings,
+                          struct err_info *info);
 
 /* The stores that people are told of first, in that order; NULL ends the list. */
 extern const char *const stores_usual[];
@@ -26,7 +34,6 @@ extern const char *const stores_usual[];
 void stores_describe(const char *name, struct text *version, struct text *install,
                      struct text *variables);
 
-/* Starts the store of the service in the header, and then its copies.  The caller closes *out with
- * cluster_close().  On failure *info says why. */
-enum err stores_open(const struct trace_header *header, struct cluster **out,
-                     struct err_info *info);
+/* Fills in how the copies find their store. */
+void stores_configure(const struct system_file *file, const struct trace_header *header,
+                      struct system_config *config);

@@ -25,6 +25,9 @@ OWN_FITS(struct client_summary, struct summary);
 /* Returns the source that measures by the clients' writes, or NULL if the run has no clients. */
 const struct summary_source *client_summary_source(const struct state *state);
 
+/* Answers summary_of_store().  Without clients only the failover is measured. */
+bool client_summary_of_store(const struct state *state, int64_t now_us, struct summary *out);
+
 /* Writes "downtime of each client: 10.1 s on A, 0 s on B, 0.8 s outside the cluster".  Nothing if
  * no client had any. */
 void summary_describe_clients(const struct summary *self, struct text *out);

@@ -23,6 +23,12 @@ enum remedy_case {
     REMEDY_COUNT
 };
 
+/* How many acknowledged writes may be lost.  A store is held to it only if it is given. */
+struct loss_limit {
+    int64_t count;
+    bool is_given;
+};
+
 struct system_setup {
     char system[NAME_BYTES];           /* "Redis 7.0.15"; "" for the user's own system */
     char title[NAME_BYTES];            /* "Redis with Sentinel"; "" for the user's own system */
@@ -31,13 +37,13 @@ struct system_setup {
     bool has_slow_timeouts;            /* short ones would save much time; not in a trace */
     bool counts_impacts;               /* see impact.h */
 
-    /* Only for a real system (assets/manual/systems.md). */
-    bool has_clients;                /* each member has a client that writes */
-    bool has_outside_client;         /* one more runs on a machine that is no member */
-    bool has_lookups;                /* all these clients also read, which shows stale reads */
-    int64_t max_lost;                /* how many acknowledged writes W1 (durability) lets be lost */
-    int64_t max_stale_us;            /* for R1 (fresh reads); 0: not judged */
-    char actions[ACTION_LIST_BYTES]; /* that its file offers: "resign rejoin", or "" */
+    /* For a real system (assets/manual/systems.md), which may be the store of a service. */
+    bool has_clients;        /* each member has a client that writes */
+    bool has_outside_client; /* one more runs on a machine that is no member */
+    bool has_lookups;        /* all these clients also read, which shows stale reads */
+    struct loss_limit max_lost;
+    int64_t max_stale_us;                        /* for R1 (fresh reads); 0: not judged */
+    char actions[ACTION_LIST_BYTES];             /* that its file offers: "resign rejoin", or "" */
     char component[COMPONENT_COUNT][NAME_BYTES]; /* a part of each one's command line, or "" */
     bool has_fencing;                            /* its nodes can switch each other off and on */
     char remedy[REMEDY_COUNT][REMEDY_BYTES];     /* "see `appendonly`", or "" */
@@ -46,6 +52,7 @@ struct system_setup {
     char works[PATTERN_BYTES], begins[PATTERN_BYTES], ends[PATTERN_BYTES]; /* PCRE2, or "" */
     int64_t idle_us;     /* --set idle; 0: it is learnt from the service's rhythm */
     uint8_t store_nodes; /* the last so many nodes are the store's, the others are the copies */
+    bool store_has_many_leaders;
 
     /* Not in the trace; "" and 0 mean the system's own. */
     char store[PROGRAM_BYTES]; /* a service's: a name or a file with its options, or "none" */
@@ -69,5 +76,20 @@ OWN_FITS(struct system_setup, struct programs);
 bool programs_are_service(const struct programs *programs);
 /* The nodes of a service's store; none for a real system. */
 struct node_set header_store(const struct trace_header *header);
+
+/* The nodes that run the system's file: all nodes of a real system, or the store of a service. */
+struct node_set header_system_nodes(const struct trace_header *header);
+
+/* Those of them on which a client runs, if there are clients: members and proxies. */
+struct node_set header_client_nodes(const struct trace_header *header);
+
+/* The role in a trace of the one that leads them. */
+const char *header_leading_role(const struct trace_header *header);
+
+/* Are several of them meant to lead at once? */
+bool header_has_many_primaries(const struct trace_header *header);
+
+/* Can lost writes fail the run? */
+bool header_limits_losses(const struct trace_header *header);
 /* "Redis 7.0.15, short timeouts"; nothing for the user's own system. */
 void header_add_system(const struct trace_header *header, struct text *out);

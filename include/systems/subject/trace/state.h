@@ -27,7 +27,12 @@ struct system_node_state {
 };
 
 struct system_state {
-    bool has_clients; /* from the header */
+    /* From the header; see setup.h. */
+    bool has_clients, is_store;
+    struct node_set nodes, with_client;
+    char leading_role[EVENT_WORD_BYTES];
+
+    struct availability store; /* with is_store: its leaders, their rivalry and their failovers */
     struct system_node_state node[NODES_MAX];
     struct packet_rules packet_rules; /* of `block`; state.obstructed has their nodes */
     bool was_firewalled;              /* some node had such a rule, at some time */
@@ -45,5 +50,8 @@ struct node_set state_acting(const struct state *state);
 /* The longest time since from_us in which the clients of a real system could not write. */
 struct outage state_write_outage(const struct state *state, int64_t from_us, int64_t now_us);
 
-/* Returns the node that leads this store, or is its only one, if that serves; else NODE_NONE. */
-uint8_t state_serving_store(const struct state *self, struct node_set store);
+/* Who leads the system's nodes.  In a service these are not the leaders of the run. */
+const struct availability *state_system_leaders(const struct state *state);
+
+/* Is there a store, of which no node that is awake leads? */
+bool state_store_is_away(const struct state *state);

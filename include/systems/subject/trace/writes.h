@@ -21,8 +21,6 @@ enum { CLIENT_SPANS_MAX = 2 * WRITE_SPANS_MAX };
 /* A client has the number of the node beside it.  The outside client runs on no node. */
 enum { CLIENT_OUTSIDE = NODES_MAX, CLIENTS_MAX };
 
-/* Returns those of the first `nodes` nodes on which a client runs: members and proxies. */
-struct node_set kinds_with_client(const struct kinds *kinds, uint8_t nodes);
 #define OUTSIDE_NAME "outside" /* its $NODE, its host name, and its name in JSON */
 /* In events about clients, the `node` of the outside client is NODE_NONE. */
 static inline uint8_t client_of_node(uint8_t node) {

@@ -20,6 +20,9 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/judge/judge_writes.h"
+#include "systems/subject/judge/properties.h"
+#include "systems/subject/trace/writes.h"
 
 static int64_t limit_us(const struct monitor *monitor) {
     const int64_t given_us = monitor->header.programs.overlap_us;
@@ -70,8 +73,7 @@ static void begin(struct monitor *monitor) {
 
 /* That no copy works while the store is away is not the service's fault. */
 static void excuse_downtime(struct monitor *monitor, int64_t now_us) {
-    const struct node_set store = header_store(&monitor->header);
-    if (!set_is_empty(store) && state_serving_store(&monitor->state, store) == NODE_NONE)
+    if (state_store_is_away(&monitor->state))
         monitor->excused_us = TIME_NEVER;
     else
         monitor->excused_us = time_min(monitor->excused_us, now_us);
@@ -108,7 +110,8 @@ static struct timed_failure span(const struct monitor *monitor, const struct eve
 /* The run also goes on to decide an overlap that had begun by asked_us. */
 static int64_t service_open_us(const struct monitor *monitor, int64_t asked_us) {
     const struct work *work = &system_state(&monitor->state)->work;
-    int64_t open_us = judge_programs_open_us(monitor, asked_us);
+    int64_t open_us =
+        time_max(judge_programs_open_us(monitor, asked_us), judge_reading_due_us(monitor));
     if (set_is_empty(work_split_at(work, monitor->state.now_us)))
         return open_us;
 
@@ -126,15 +129,25 @@ static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
     struct unjudged out = judge_programs_unjudged(monitor, now_us);
     if (state_is_ready(&monitor->state))
         out.why[PROPERTY_S2] = UNJUDGED_NOT; /* work always has a limit */
+
+    if (header_limits_losses(&monitor->header) &&
+        !writes_are_checked(&system_state(&monitor->state)->writes)) {
+        out.why[PROPERTY_W2] = UNJUDGED_OWN;
+        out.own = &judge_not_read_back;
+    }
+
     return out;
 }
 
 static bool describe_breach(enum property property, const struct summary *summary,
                             struct text *out) {
-    if (property != PROPERTY_S2)
+    if (property == PROPERTY_S2)
+        text_addf(out, "%s worked at once", short_names(summary->split_nodes).data);
+    else if (property == PROPERTY_W2)
+        text_add(out, "the store lost more acknowledged writes than --max-lost allows");
+    else
         return false;
 
-    text_addf(out, "%s worked at once", short_names(summary->split_nodes).data);
     return true;
 }
 

@@ -56,12 +56,12 @@ static void after(struct monitor *monitor, const struct event *event) {
 }
 
 void judge_durability(struct monitor *monitor, const struct event *event, enum property property) {
-    if (system_event_kind(event) != SYSTEM_EVENT_READ)
+    if (system_event_kind(event) != SYSTEM_EVENT_READ || !header_limits_losses(&monitor->header))
         return;
 
     const struct writes *writes = &system_state(&monitor->state)->writes;
     struct system_monitor *own = system_monitor(monitor);
-    if (writes->lost <= (uint64_t)system_setup(&monitor->header)->max_lost ||
+    if (writes->lost <= (uint64_t)system_setup(&monitor->header)->max_lost.count ||
         writes->lost <= own->reported_lost)
         return;
 
@@ -124,26 +124,28 @@ static struct timed_failure span(const struct monitor *monitor, const struct eve
 
 /* ---- at the end of a run ---- */
 
-/* Returns until when to wait for the clients to read back, or TIME_PAST for not at all. */
-static int64_t reading_due_us(const struct monitor *monitor) {
+int64_t judge_reading_due_us(const struct monitor *monitor) {
     /* Reading needs a leader, so the wait is the run's patience and some time for the read itself.
      * Unless the user has chosen the patience, it is shorter while faults last, because a leader
      * may then never come.  A real system's vote_until_us is the time of a failover. */
-    enum { READING_S = 10, FAILOVERS_WITH_FAULTS = 5, LAST_READING_S = 30 };
+    enum { READING_S = 10, FAILOVERS_WITH_FAULTS = 5, LAST_READING_S = 30, UNJUDGED_READING_S = 8 };
     const struct state *state = &monitor->state;
     const struct writes *writes = &system_state(state)->writes;
-    const struct node_set awake = state_awake(state);
+    const struct node_set awake = set_and(state_awake(state), system_state(state)->nodes);
+    const bool has_leaders = !set_is_empty(state_system_leaders(state)->leaders);
 
     if (writes->asked_us == TIME_NEVER || writes_read_back(writes) || set_is_empty(awake))
         return TIME_PAST;
 
-    /* After a run has given up, all that is left is to read each of several leaders on its own. */
-    if (monitor->gave_up[0] != '\0') {
-        const bool has_leaders = !set_is_empty(state->availability.leaders);
-        return has_leaders ? monitor->gave_up_us + LAST_READING_S * US_PER_S : TIME_PAST;
-    }
+    /* A number that decides nothing is not worth a long wait. */
+    if (!header_limits_losses(&monitor->header))
+        return has_leaders ? writes->asked_us + UNJUDGED_READING_S * US_PER_S : TIME_PAST;
 
-    const bool faults = state_needs_heal(state) || set_count(awake) < state->elect.nodes ||
+    /* After a run has given up, all that is left is to read each of several leaders on its own. */
+    if (monitor->gave_up[0] != '\0')
+        return has_leaders ? monitor->gave_up_us + LAST_READING_S * US_PER_S : TIME_PAST;
+
+    const bool faults = state_needs_heal(state) || !set_equal(awake, system_state(state)->nodes) ||
                         !set_is_empty(state_stuck_disks(state));
     int64_t wait_us = state->patience_us;
     if (faults && monitor->header.programs.patience_us == 0)
@@ -153,7 +155,7 @@ static int64_t reading_due_us(const struct monitor *monitor) {
 }
 
 static int64_t open_us(const struct monitor *monitor, int64_t asked_us) {
-    return time_max(judge_programs_open_us(monitor, asked_us), reading_due_us(monitor));
+    return time_max(judge_programs_open_us(monitor, asked_us), judge_reading_due_us(monitor));
 }
 
 static const struct own_reason no_client = {
@@ -162,7 +164,7 @@ static const struct own_reason no_client = {
     .caveat = "No client wrote, so lost writes were not checked. Give --client.",
 };
 
-static const struct own_reason not_read_back = {
+const struct own_reason judge_not_read_back = {
     .words = "reading back needs a single leader, an acknowledged write and a `read` that works",
     .forbids_pass = true,
     .doubt = "the latest writes were not read back",
@@ -191,7 +193,7 @@ static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
     } else if (!writes_are_checked(&own->writes)) {
         out.why[PROPERTY_W1] = UNJUDGED_OWN;
         out.why[PROPERTY_R1] = limits_stale ? UNJUDGED_OWN : UNJUDGED_NOT;
-        out.own = &not_read_back;
+        out.own = &judge_not_read_back;
     } else if (limits_stale && own->stale.lookups == 0) {
         out.why[PROPERTY_R1] = UNJUDGED_OWN;
         out.own = &no_lookup;

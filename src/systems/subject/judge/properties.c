@@ -13,3 +13,10 @@ const struct property_info system_properties[] = {
       judge_fresh_reads },
     { 0 },
 };
+
+const struct property_info service_properties[] = {
+    { "W2", "store-durability", "store durability", "store loses writes",
+      "with `max-lost`: the store of a service loses no more acknowledged writes than that",
+      IS_SAFETY | ON_REQUEST | GUARDS_DATA, judge_durability },
+    { 0 },
+};

@@ -50,7 +50,9 @@ static void define_numbers(const char *definition[]) {
         "The total time in which no copy worked, even if the store was down.";
     definition[SUMMARY_SPLIT_BRAIN] =
         "The total time in which two copies worked under the same lock.";
-    definition[SUMMARY_LOST_WRITES] = "They are not measured for a service.";
+    definition[SUMMARY_LOST_WRITES] =
+        "Writes of the test bench's own clients that the store acknowledged and then lost. These "
+        "clients also measure the store's downtime and split brain.";
 }
 
 static const char *precision(const struct system_setup *setup) {
@@ -77,6 +79,8 @@ static void explain_settings(const char *meaning[]) {
     meaning[SETTING_STORE] = "Where the copies took their lock.";
     meaning[SETTING_STORE_NODES] =
         "The number of the store's nodes, which follow those of the copies.";
+    meaning[SETTING_CLIENT] = "The command that wrote to the store and read the writes back.";
+    meaning[SETTING_MAX_LOST] = "The test fails if the store loses more writes than this.";
     meaning[SETTING_WORKS] = "Each line of the service that matched this was a piece of work.";
     meaning[SETTING_BEGINS] = "With a line that matched this, a copy began to work.";
     meaning[SETTING_ENDS] = "With a line that matched this, a copy ended its work.";

@@ -50,7 +50,7 @@ static void name_system(const struct trace_header *header, struct text *out) {
 
 static void describe_load(const struct trace_header *header, struct text *out) {
     const uint8_t nodes = header->elect.nodes;
-    const struct node_set with_client = kinds_with_client(&header->programs.kinds, nodes);
+    const struct node_set with_client = header_client_nodes(header);
     if (system_setup(header)->has_clients)
         text_addf(out, " A client beside %s%s wrote up to ten times a second.",
                   set_count(with_client) == nodes ? "each node" : "each of ",
@@ -171,9 +171,8 @@ static void add_settings(struct document *document, const struct trace_header *h
 /* ---- the timeline ---- */
 
 static int count_clients(const struct trace_header *header) {
-    const struct node_set on_nodes =
-        kinds_with_client(&header->programs.kinds, header->elect.nodes);
-    return set_count(on_nodes) + (system_setup(header)->has_outside_client ? 1 : 0);
+    return set_count(header_client_nodes(header)) +
+           (system_setup(header)->has_outside_client ? 1 : 0);
 }
 
 static bool record_event(struct run_record *record, const struct event *event) {

@@ -330,6 +330,9 @@ const char *system_condition_unsuitable(const struct condition *condition,
     if (judge == &action_judge && setup->actions[0] == '\0')
         return NO_ACTIONS;
 
+    if (condition_property(condition) == PROPERTY_W2)
+        return header_limits_losses(run) ? NULL : "this property is checked only with `max-lost`";
+
     const bool needs_limit = condition_property(condition) == PROPERTY_R1;
     if ((judge == &stale_reads_judge || needs_limit) && setup->has_clients) {
         if (!setup->has_lookups)

@@ -29,7 +29,6 @@
 #define FOR_SYSTEMS "this is for real systems (ringleader help systems)"
 #define DOES_NOT_TALK                                                                              \
     "a real system does not talk to ringleader; try `shutdown`, or `ringleader exec`"
-#define NO_ACTIONS_IN_SERVICE "a service has no actions and no manager; try `shutdown` or `crash`"
 #define CANNOT_HOLD                                                                                \
     "the packets of a real system cannot be held; after a `cut`, TCP sends them again"
 
@@ -175,15 +174,40 @@ static bool suits_system(const struct statement *statement, const struct trace_h
     return statement_passes(error, unsuitable(statement, run));
 }
 
+/* Can the command strike a copy of the service, or have one as its target? */
+static bool may_mean_copy(const struct statement *statement, const struct trace_header *run) {
+    const struct node_set named = set_or(statement->command.who, statement->command.target);
+    return who_uses(&statement->words, ~(unsigned)WHO_STORE_WORDS) ||
+           !set_is_empty(set_minus(named, header_store(run)));
+}
+
+/* Does the command take a system that can fail over? */
+static bool needs_replicas(const struct command *command) {
+    if (command_strikes_component(command))
+        return command_component(command) == COMPONENT_MANAGER;
+    return action_of(command) != NULL && text_equal(action_of(command), VERB_RESIGN);
+}
+
 static bool suits_service(const struct statement *statement, const struct trace_header *run,
                           struct statement_error *error) {
-    if (needs_clients(statement))
-        return statement_fail(error, 1,
-                              "a service is checked by its work, and has no clients that write");
-    if (command_strikes_component(&statement->command) || action_of(&statement->command) != NULL)
-        return statement_fail(error, 1, NO_ACTIONS_IN_SERVICE);
+    const struct command *command = &statement->command;
+    const uint8_t store_nodes = system_setup(run)->store_nodes;
+    const bool needs_file = command_strikes_component(command) || action_of(command) != NULL;
 
-    return statement_passes(error, unsuitable(statement, run));
+    if (store_nodes == 0 && (needs_file || needs_clients(statement)))
+        return statement_fail(error, 1, "this is for a store, and --store none has no nodes");
+    if (needs_file && may_mean_copy(statement, run))
+        return statement_fail(error, 1,
+                              "a copy of a service has no actions, manager or server; name a node "
+                              "of its store (%s), or `store leader`",
+                              short_names(header_store(run)).data);
+    if (store_nodes == 1 && needs_replicas(command))
+        return statement_fail(
+            error, 1, "a store of one node has no switchover and no manager; see --store-nodes");
+    if (system_condition_is(&statement->condition, SYSTEM_CONDITION_FRESH))
+        return statement_fail(error, 1, "the clients of a store do not look for stale reads");
+
+    return suits_system(statement, run, error);
 }
 
 /* ---- answers ---- */
@@ -255,7 +279,7 @@ const struct subject_scenario service_scenario = {
         [FEATURE_VOLUME] = { .is_supported = true },
         [FEATURE_STORE] = { true, "this run has no store; a service that is run with --store has "
                                   "one" },
-        [FEATURE_SUCCESSOR] = { .refusal = NO_ACTIONS_IN_SERVICE },
+        [FEATURE_SUCCESSOR] = { .is_supported = true },
         [FEATURE_TELL] = { .refusal = DOES_NOT_TALK },
         [FEATURE_BEFORE_WRITE] = { .refusal = DOES_NOT_TALK },
         [FEATURE_HOLD] = { .refusal = CANNOT_HOLD },
@@ -264,6 +288,9 @@ const struct subject_scenario service_scenario = {
     .faults = sandbox_faults,
     .refusal = FOR_SYSTEMS,
     .suits = suits_service,
+.complete = complete_action,
+.answering = answering,
+.is_answer = is_answer,
     .begin_watch = system_begin_watch,
     .meter = &work_meter,
 };

@@ -24,7 +24,7 @@
 
 /* Is the demand about this client? */
 static bool is_asked(const struct state *state, const struct write_demand *demand, uint8_t client) {
-    const struct node_set with_client = kinds_with_client(&state->voters.kinds, state->elect.nodes);
+    const struct node_set with_client = system_state(state)->with_client;
     if (!set_is_empty(demand->who))
         return set_has(set_and(demand->who, with_client), client);
     return system_state(state)->writes.has_outside ? client == CLIENT_OUTSIDE
@@ -114,7 +114,7 @@ static void add_unserved(const struct state *state, const struct write_demand *d
         return;
     }
 
-    const struct node_set with_client = kinds_with_client(&state->voters.kinds, state->elect.nodes);
+    const struct node_set with_client = system_state(state)->with_client;
     if (!set_is_empty(demand->who) && set_is_empty(set_and(demand->who, with_client)))
         text_addf(out, "; no client runs on %s", short_names(demand->who).data);
 

@@ -17,7 +17,6 @@
 #include "systems/subject/session/kept_logs.h"
 #include "systems/subject/session/machine_probe.h"
 #include "systems/subject/session/settings.h"
-#include "systems/subject/session/stores.h"
 #include "systems/subject/session/system_catalog.h"
 #include "systems/subject/session/system_file.h"
 #include "systems/subject/session/systems.h"
@@ -118,17 +117,6 @@ static void complete_system(struct run_draft *draft) {
                         info.text);
 }
 
-static void complete_service(struct run_draft *draft) {
-    struct err_info info;
-    draft->settings.ring.count = 0; /* it would lack the nodes of the store */
-
-    const enum err err = stores_complete(&draft->settings, &info);
-    if (err == ERR_NONE)
-        complete_shared(draft);
-    else
-        diagnostics_add(draft->diagnostics, err_exit_code(err), 0, 0, info.text);
-}
-
 static enum err dry_run(const struct trace_header *header, struct text *remark,
                         const char **unchecked, struct err_info *info) {
     const char *configuration = system_setup(header)->configuration;
@@ -136,9 +124,6 @@ static enum err dry_run(const struct trace_header *header, struct text *remark,
         text_add(remark, "the file's own settings, unless an option replaces them: ");
         text_add(remark, configuration);
     }
-
-    if (programs_are_service(&header->programs))
-        return ERR_NONE;
 
     bool are_checked;
     const enum err err = systems_check_options(header, &are_checked, info);
@@ -159,6 +144,7 @@ static void find_unfinished(const struct state *state, struct unfinished *out) {
     /* Clients write all the time.  Reading back shows whether an acknowledged write is lost. */
     out->last_command = &system_commands[SYSTEM_COMMAND_READ];
     out->asked_us = writes->asked_us;
+    out->needs_leader = !system_state(state)->is_store;
     if (!writes_read_back(writes))
         out->result = "the clients to read their writes back";
 }
@@ -176,10 +162,10 @@ const struct subject_session system_session = {
 
 const struct subject_session service_session = {
     .is_meant = service_is_meant,
-    .complete = complete_service,
+    .complete = complete_system,
     .check_machine = check_machine,
     .dry_run = dry_run,
-    .start = stores_open,
+    .start = systems_open,
     .find_unfinished = find_unfinished,
     .open_logs = kept_logs_open,
 };

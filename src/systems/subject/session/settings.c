@@ -51,11 +51,12 @@ static void print_kinds(const struct settings *settings, struct text *out) {
 }
 
 static bool read_max_lost(struct reader *in, struct settings *out) {
-    return reader_int(in, "a number of writes", 0, UINT32_MAX, &system_setup(out)->max_lost);
+    system_setup(out)->max_lost.is_given = true;
+    return reader_int(in, "a number of writes", 0, UINT32_MAX, &system_setup(out)->max_lost.count);
 }
 
 static void print_max_lost(const struct settings *settings, struct text *out) {
-    text_addf(out, " %lld", (long long)system_setup(settings)->max_lost);
+    text_addf(out, " %lld", (long long)system_setup(settings)->max_lost.count);
 }
 
 static bool read_store_nodes(struct reader *in, struct settings *out) {
@@ -120,7 +121,8 @@ static const struct setting_info rows[] = {
                                 VALUE_FLAG, OWN(moves_first_leader), .heading = HEADING_SYSTEM },
     [ROW(MAX_LOST)] = { "max-lost", "N", "fail if more acknowledged writes are lost", VALUE_OTHER,
                         OWN(max_lost), .is_option = true, .heading = HEADING_SYSTEM,
-                        .read = read_max_lost, .print = print_max_lost },
+                        .read = read_max_lost, .print = print_max_lost,
+                        .property = "store-durability" },
     [ROW(KINDS)] = { "kinds", "LIST",
                      "nodes of a real system that are a witness, monitor, arbiter or proxy: "
                      "D=witness",
@@ -215,7 +217,7 @@ static void add_default(enum setting setting, bool is_replaced, struct text *out
         text_add(out, ": those of the real system");
         break;
     case SETTING_MAX_LOST:
-        text_add(out, " 0");
+        text_add(out, " 0; a store has no limit");
         break;
     default:
         break;
@@ -241,9 +243,9 @@ const struct subject_settings system_settings = {
 
 const struct subject_settings service_settings = {
     .rows = rows,
-    .lacks = SETTING_BIT(STATE) | SETTING_BIT(CLIENT) | SETTING_BIT(OUTSIDE_CLIENT) |
-             SETTING_BIT(LOOKUP) | SETTING_BIT(MAX_LOST) | SETTING_BIT(MAX_STALE) |
-             SETTING_BIT(VOTERS) | SETTING_BIT(SWITCHOVER_FIRST) | SETTINGS_OF_SHAPE,
+    .lacks = SETTING_BIT(STATE) | SETTING_BIT(OUTSIDE_CLIENT) | SETTING_BIT(LOOKUP) |
+             SETTING_BIT(MAX_STALE) | SETTING_BIT(VOTERS) | SETTING_BIT(SWITCHOVER_FIRST) |
+             SETTINGS_OF_SHAPE,
     .usage =
         "a service with a lock: --store STORE --works REGEX -- SERVICE (ringleader help locks)",
     .of_run = leave_out_store,

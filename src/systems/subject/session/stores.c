@@ -1,9 +1,5 @@
-/* Sets up a service and its store.
- *
- * A store is described by the file of a real system, of which only `version`, `start` and `state`
- * are called.  Three more lines of its head matter here: "# store-nodes:" says how many nodes it
- * can have, and "# variables:" and "# cluster-variables:" what the service gets in its environment.
- */
+/* What only a service needs to be set up: its options, and which store it has on how many nodes.
+ * In all else that store is a real system; see systems.c. */
 #include "systems/subject/session/stores.h"
 
 #include <stdlib.h>
@@ -17,21 +13,13 @@
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
 #include "runtime/session/programs.h"
-#include "runtime/session/subject_session.h"
-#include "runtime/threads/cluster.h"
 #include "systems/adapters.h"
-#include "systems/node/member.h"
-#include "systems/node/scoped_options.h"
-#include "systems/subject/session/settings.h"
 #include "systems/subject/session/system_file.h"
-#include "systems/subject/session/system_verbs.h"
 #include "systems/subject/session/systems.h"
-#include "systems/subject/subjects.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
-#include "systems/subject/trace/work.h"
-#include "systems/system.h"
 #include "systems/workload/patterns.h"
+#include "systems/node/config.h"
 
 static const char no_store[] = "none";
 const char *const stores_usual[] = { "redis",   "etcd",      "zookeeper",  "postgres",
@@ -59,8 +47,7 @@ static const struct builtin *find_builtin(const char *word) {
     return store_find(word) != NULL ? store_find(word) : system_find(word);
 }
 
-/* Finds the file that --store names.  For `none`, its head is empty. */
-static enum err find_store(const char *command, struct system_file *out, struct err_info *info) {
+enum err stores_find(const char *command, struct system_file *out, struct err_info *info) {
     struct text word = text_local(64);
     text_add_n(&word, command, strcspn(command, " "));
     *out = (struct system_file){ .head = "", .command = command, .options = "" };
@@ -168,11 +155,9 @@ static enum err check_patterns(const struct programs *programs, struct err_info 
     return err;
 }
 
-static enum err check_options(const struct settings *settings, struct err_info *info) {
+enum err stores_check_options(const struct settings *settings, struct err_info *info) {
     const struct programs *programs = &settings->programs;
-#ifndef __linux__
-    return err_describe(info, ERR_UNSUPPORTED, MEMBER_NEEDS_LINUX);
-#endif
+
     if (programs_setup(programs)->store[0] == '\0') {
         struct text text = text_in(info->text, sizeof info->text);
         text_add(&text, "say where the service takes its lock, with --store: ");
@@ -185,76 +170,33 @@ static enum err check_options(const struct settings *settings, struct err_info *
             info, ERR_USAGE,
             "--store needs the command of your service, after --: ringleader ... -- "
             "python3 service.py");
-    if (settings->engine != ENGINE_THREADS)
-        return subject_refuse_simulation(&subject_service, info);
 
-    enum err err = check_patterns(programs, info);
-    if (err == ERR_NONE)
-        err = programs_refuse_untrusted(programs->command, info);
-    return err == ERR_NONE ? programs_find(programs->command, info) : err;
+    return check_patterns(programs, info);
 }
 
-/* Fills in what the store's file says.  A store of several nodes adds its own failover to that of
- * the service. */
-static enum err take_store(const struct system_file *file, struct settings *settings,
-                           int64_t *failover_us, struct err_info *info) {
-    struct programs *programs = &settings->programs;
-    struct system_setup *setup = programs_setup(programs);
-    struct settings own = { 0 };
-    system_setup(&own)->failover_us = SYSTEM_FAILOVER_US;
-    if (text_equal(system_file_value(file, "timeouts").data, "default"))
-        text_copy(setup->timeouts, sizeof setup->timeouts, "default");
+enum err stores_add_nodes(const struct system_file *file, struct settings *settings,
+                          struct err_info *info) {
+    struct system_setup *setup = system_setup(settings);
+    if (!settings_have(settings, SETTING_NODES))
+        settings->nodes = SERVICE_COPIES;
+    settings->ring.count = 0; /* it would lack the nodes of the store */
 
-    system_file_warn_of_keys(file);
-    enum err err = count_store_nodes(file, programs, info);
-    if (err == ERR_NONE)
-        err = system_file_default(file, SETTING_FAILOVER, !text_equal(setup->timeouts, "short"),
-                                  &own, info);
+    if (file->head[0] == '\0' && (setup->store_nodes > 0 || setup->client[0] != '\0'))
+        return err_describe(info, ERR_USAGE, "--store %s has no nodes: leave %s out", no_store,
+                            setup->store_nodes > 0 ? "--store-nodes" : "--client");
+
+    const enum err err =
+        file->head[0] != '\0' ? count_store_nodes(file, &settings->programs, info) : ERR_NONE;
     if (err != ERR_NONE)
         return err;
-
-    const int nodes = settings->nodes + setup->store_nodes;
-    if (nodes > NODES_MAX)
+    if (settings->nodes + setup->store_nodes > NODES_MAX)
         return err_describe(info, ERR_USAGE,
                             "%u copies and the store's %u node%s are more than %d nodes: -n %d",
                             settings->nodes, setup->store_nodes, plural(setup->store_nodes),
                             NODES_MAX, NODES_MAX - setup->store_nodes);
 
-    *failover_us += setup->store_nodes > 1 ? system_setup(&own)->failover_us : 0;
-    return system_file_version(file, set_minus(set_all((uint8_t)nodes), set_all(settings->nodes)),
-                               programs, info);
-}
-
-enum err stores_complete(struct settings *settings, struct err_info *info) {
-    struct programs *programs = &settings->programs;
-    struct system_setup *setup = programs_setup(programs);
-    int64_t failover_us = SERVICE_FAILOVER_US;
-    struct system_file file;
-    enum err err = check_options(settings, info);
-    if (err == ERR_NONE)
-        err = find_store(setup->store, &file, info);
-    if (err == ERR_NONE)
-        err = system_file_load(&file, programs, info);
-    if (err != ERR_NONE)
-        return err;
-
-    if (!settings_have(settings, SETTING_NODES))
-        settings->nodes = SERVICE_COPIES;
-    if (setup->timeouts[0] == '\0')
-        text_copy(setup->timeouts, sizeof setup->timeouts, "default");
-
-    if (file.head[0] != '\0')
-        err = take_store(&file, settings, &failover_us, info);
-    else if (setup->store_nodes > 0)
-        err = err_describe(info, ERR_USAGE, "--store %s has no nodes: leave --store-nodes out",
-                           no_store);
-
     settings->nodes += setup->store_nodes;
-    if (setup->failover_us == 0)
-        setup->failover_us = failover_us;
-    if (programs->overlap_us == 0)
-        programs->overlap_us = WORK_OVERLAP_US;
-    return err;
+    return ERR_NONE;
 }
 
 /* ---- running it ---- */
@@ -289,38 +231,12 @@ void stores_describe(const char *name, struct text *version, struct text *instal
         text_addf(variables, "%s%.*s", at > list.data ? " " : "", (int)strcspn(at, "= "), at);
 }
 
-enum err stores_open(const struct trace_header *header, struct cluster **out,
-                     struct err_info *info) {
-    const struct programs *programs = &header->programs;
-    const struct system_setup *setup = programs_setup(programs);
-    struct system_config config = { .ports = "" };
-    struct text path = text_in(config.path, sizeof config.path);
-    struct text variables = text_in(config.variables, sizeof config.variables);
-    struct system_file file;
-
-    enum err err = programs_refuse_untrusted(programs->command, info);
-    if (err == ERR_NONE)
-        err = find_store(setup->store, &file, info);
-    if (err == ERR_NONE)
-        err = system_file_load(&file, programs, info);
-    if (err == ERR_NONE && setup->store_nodes > 0)
-        err = system_file_call(&file, "start", config.command[JOB_START], info);
-    if (err == ERR_NONE && setup->store_nodes > 0)
-        err = system_file_call(&file, "state", config.command[JOB_STATE], info);
-    if (err == ERR_NONE && setup->store_nodes > 0)
-        err = system_verbs_configure(&file, &config, info);
-    if (err == ERR_NONE)
-        err = scoped_options_check(config.options, header_store(header), info);
-    if (err != ERR_NONE)
-        return err;
-
-    system_file_add_path(&file, &path);
-    text_copy(config.ports, sizeof config.ports, system_file_value(&file, "ports").data);
-    text_copy(config.store_name, sizeof config.store_name,
-              file.builtin != NULL ? file.builtin->name : "");
-    add_values(&file, "variables", &variables);
-    if (setup->store_nodes > 1)
-        add_values(&file, "cluster-variables", &variables);
-
-    return system_open(header, &config, &programs_launcher, out, info);
+void stores_configure(const struct system_file *file, const struct trace_header *header,
+                      struct system_config *config) {
+    struct text variables = text_in(config->variables, sizeof config->variables);
+    text_copy(config->store_name, sizeof config->store_name,
+              file->builtin != NULL ? file->builtin->name : "");
+    add_values(file, "variables", &variables);
+    if (system_setup(header)->store_nodes > 1)
+        add_values(file, "cluster-variables", &variables);
 }

@@ -38,6 +38,8 @@
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/system.h"
+#include "systems/subject/session/stores.h"
+#include "systems/subject/trace/work.h"
 
 #define SLOW_FAILOVER_US (10 * US_PER_S)
 
@@ -66,6 +68,29 @@ void systems_describe(const char *name, struct text *version, struct text *insta
 
 enum err systems_subclass(const struct builtin *system, const char **out, struct err_info *info) {
     return system_file_text(system, "new", out, info);
+}
+
+/* Returns as much of the run's header as the settings have while they are being completed. */
+static struct trace_header header_of(const struct settings *settings) {
+    const bool is_service = programs_are_service(&settings->programs);
+    return (struct trace_header){ .subject = is_service ? &subject_service : &subject_system,
+                                  .elect.nodes = settings->nodes,
+                                  .programs = settings->programs };
+}
+
+/* Finds and loads the file of the system, or of a service's store.  If there is none, its head is
+ * empty. */
+static enum err load_file(const struct programs *programs, struct system_file *out,
+                          struct err_info *info) {
+    const bool is_service = programs_are_service(programs);
+    (void)system_file_find(programs->command, out);
+
+    enum err err = programs_refuse_untrusted(programs->command, info);
+    if (err == ERR_NONE && (is_service || out->builtin == NULL))
+        err = programs_find(programs->command, info);
+    if (err == ERR_NONE && is_service)
+        err = stores_find(programs_setup(programs)->store, out, info);
+    return err == ERR_NONE ? system_file_load(out, programs, info) : err;
 }
 
 /* ---- has it a client? ------------------------------------------------------------------- */
@@ -113,12 +138,12 @@ static bool ignores_client_verbs(const struct system_file *file, const struct se
 
     struct text path = text_in(config.path, sizeof config.path);
     system_file_add_path(file, &path);
-    struct trace_header header = { .subject = &subject_system, .programs = settings->programs };
-    header.elect.nodes = settings->nodes;
+    const struct trace_header header = header_of(settings);
 
     struct wait_handle waiting =
         waiting_begin("the system's file to show whether it has a client", TRY_NS / 1000);
-    const struct probe_options trial = { .limit_ns = TRY_NS };
+    const struct probe_options trial = { .node = set_first(header_system_nodes(&header)),
+                                         .limit_ns = TRY_NS };
     const bool ignores =
         !script.cut && system_try(&header, &config, &trial, &programs_launcher) == 0;
     waiting_end(&waiting);
@@ -166,6 +191,14 @@ static enum err choose_clients(const struct system_file *file, struct settings *
                                struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
     setup->has_clients = has_client(file, settings);
+    if (setup->max_lost.is_given && !setup->has_clients &&
+        programs_are_service(&settings->programs))
+        return err_describe(
+            info, ERR_USAGE,
+            "--max-lost needs a store with a client, and nobody writes in this run");
+    if (programs_are_service(&settings->programs))
+        return ERR_NONE;
+
     enum err err = choose_for_clients(file, settings, SETTING_OUTSIDE_CLIENT,
                                       &setup->has_outside_client, info);
     if (err == ERR_NONE)
@@ -188,73 +221,103 @@ static enum err choose_clients(const struct system_file *file, struct settings *
 
 /* ---- settings --------------------------------------------------------------------------- */
 
-enum err systems_complete(struct settings *settings, enum setting *blamed, struct err_info *info) {
-    static const enum setting defaults[] = { SETTING_FAILOVER, SETTING_OVERLAP, SETTING_VOTERS };
-    struct programs *programs = &settings->programs;
-    struct system_setup *setup = programs_setup(programs);
-    struct system_file file;
-    const bool has_file = system_file_find(programs->command, &file);
-
-    /* The system's own defaults: ours, until the file's head replaces them below. */
-    struct settings own = { 0 };
-    system_setup(&own)->failover_us = SYSTEM_FAILOVER_US;
+static enum err check_commands(const struct settings *settings, struct err_info *info) {
+    const struct system_setup *setup = system_setup(settings);
 #ifndef __linux__
     return err_describe(info, ERR_UNSUPPORTED, MEMBER_NEEDS_LINUX);
 #endif
 
-    if (settings->engine != ENGINE_THREADS)
-        return subject_refuse_simulation(&subject_system, info);
-
-    enum err err = programs_refuse_untrusted(programs->command, info);
-    if (err == ERR_NONE && file.builtin == NULL)
-        err = programs_find(programs->command, info);
+    enum err err =
+        programs_are_service(&settings->programs) ? stores_check_options(settings, info) : ERR_NONE;
+    if (err == ERR_NONE && settings->engine != ENGINE_THREADS)
+        err = subject_refuse_simulation(header_of(settings).subject, info);
     if (err == ERR_NONE)
         err = programs_find(setup->state, info);
     if (err == ERR_NONE && !text_equal(setup->client, "none"))
         err = programs_find(setup->client, info);
-    if (err == ERR_NONE)
-        err = system_file_load(&file, programs, info);
-    if (err != ERR_NONE)
-        return err;
+    return err;
+}
 
-    system_file_warn_of_keys(&file);
+/* Decides on the timeouts, and reads what the file says for them into *own. */
+static enum err read_defaults(const struct system_file *file, struct system_setup *setup,
+                              struct settings *own, struct err_info *info) {
+    static const enum setting defaults[] = { SETTING_FAILOVER, SETTING_OVERLAP, SETTING_VOTERS,
+                                             SETTING_LEADERS };
 
     /* With the line "# timeouts: default", a file says that it shortens nothing. */
-    const bool can_shorten = !text_equal(system_file_value(&file, "timeouts").data, "default");
+    const bool can_shorten = !text_equal(system_file_value(file, "timeouts").data, "default");
     const bool has_default_timeouts = !can_shorten || !text_equal(setup->timeouts, "short");
-
-    err = system_verbs_read(&file, programs, info);
-    for (size_t i = 0; err == ERR_NONE && i < COUNT_OF(defaults); i++)
-        err = system_file_default(&file, defaults[i], has_default_timeouts, &own, info);
-    if (err == ERR_NONE)
-        err = cluster_shape_complete(&file, settings, blamed, info);
-    if (err == ERR_NONE)
-        err = scoped_options_check(has_file ? file.options : "", set_all(settings->nodes), info);
-    if (err != ERR_NONE)
-        return err;
-
-    if (setup->failover_us == 0)
-        setup->failover_us = system_setup(&own)->failover_us;
-    if (programs->overlap_us == 0)
-        programs->overlap_us = own.programs.overlap_us;
-    if (set_is_empty(programs->voters))
-        programs->voters = own.programs.voters;
     text_copy(setup->timeouts, sizeof setup->timeouts, has_default_timeouts ? "default" : "short");
+
+    enum err err = ERR_NONE;
+    system_setup(own)->failover_us = SYSTEM_FAILOVER_US;
+    for (size_t i = 0; err == ERR_NONE && i < COUNT_OF(defaults); i++)
+        err = system_file_default(file, defaults[i], has_default_timeouts, own, info);
+
     setup->has_slow_timeouts = can_shorten && has_default_timeouts &&
                                setup->config_paths[0] == '\0' &&
-                               system_setup(&own)->failover_us > SLOW_FAILOVER_US;
+                               system_setup(own)->failover_us > SLOW_FAILOVER_US;
+    return err;
+}
 
-    err =
-        has_file ? system_file_version(&file, set_all(settings->nodes), programs, info) : ERR_NONE;
-    if (err == ERR_NONE)
-        err = choose_clients(&file, settings, info);
-    if (err != ERR_NONE)
-        return err;
+/* Fills in what the user has not given.  `own` is what the file says. */
+static void take_defaults(struct programs *programs, struct programs own) {
+    struct system_setup *setup = programs_setup(programs);
+    int64_t failover_us = programs_setup(&own)->failover_us;
+
+    if (programs_are_service(programs)) {
+        /* A store of several nodes adds its own failover to that of the service. */
+        failover_us = SERVICE_FAILOVER_US + (setup->store_nodes > 1 ? failover_us : 0);
+        setup->store_has_many_leaders = programs_have_many_leaders(&own);
+        own.overlap_us = WORK_OVERLAP_US;
+    } else if (set_is_empty(programs->voters)) {
+        programs->voters = own.voters;
+    }
+
+    if (setup->failover_us == 0)
+        setup->failover_us = failover_us;
+    if (programs->overlap_us == 0)
+        programs->overlap_us = own.overlap_us;
 
     /* With clients there is no default overlap, and 0 tells the monitor not to limit it. */
     if (programs->overlap_us == 0 && !setup->has_clients)
         programs->overlap_us = SYSTEM_OVERLAP_US;
-    return ERR_NONE;
+}
+
+/* Checks the options that follow the file's name, and asks it for its version. */
+static enum err check_file(const struct system_file *file, struct settings *settings,
+                           struct err_info *info) {
+    const struct trace_header header = header_of(settings);
+    const struct node_set nodes = header_system_nodes(&header);
+    const enum err err = scoped_options_check(file->options, nodes, info);
+    return err == ERR_NONE ? system_file_version(file, nodes, &settings->programs, info) : err;
+}
+
+enum err systems_complete(struct settings *settings, enum setting *blamed, struct err_info *info) {
+    struct programs *programs = &settings->programs;
+    struct settings own = { 0 };
+    struct system_file file;
+    enum err err = check_commands(settings, info);
+    if (err == ERR_NONE)
+        err = load_file(programs, &file, info);
+    if (err != ERR_NONE)
+        return err;
+
+    system_file_warn_of_keys(&file);
+    err = system_verbs_read(&file, programs, info);
+    if (err == ERR_NONE)
+        err = read_defaults(&file, system_setup(settings), &own, info);
+    if (err == ERR_NONE)
+        err = programs_are_service(programs)
+                  ? stores_add_nodes(&file, settings, info)
+                  : cluster_shape_complete(&file, settings, blamed, info);
+    if (err == ERR_NONE && file.head[0] != '\0')
+        err = check_file(&file, settings, info);
+    if (err == ERR_NONE)
+        err = choose_clients(&file, settings, info);
+    if (err == ERR_NONE)
+        take_defaults(programs, own.programs);
+    return err;
 }
 
 /* ---- its options ------------------------------------------------------------------------ */
@@ -278,10 +341,10 @@ static enum err check_on_node(const struct trace_header *header, const struct sy
 enum err systems_check_options(const struct trace_header *header, bool *are_checked,
                                struct err_info *info) {
     struct system_file file;
-    (void)system_file_find(header->programs.command, &file);
-    enum err err = system_file_load(&file, &header->programs, info);
-    *are_checked = text_equal(system_file_value(&file, VERB_CHECK_OPTIONS).data, "yes");
-    if (err != ERR_NONE || !*are_checked)
+    enum err err = load_file(&header->programs, &file, info);
+    *are_checked =
+        err == ERR_NONE && text_equal(system_file_value(&file, VERB_CHECK_OPTIONS).data, "yes");
+    if (!*are_checked)
         return err;
 
     struct system_config config = { .needs_root = system_verbs_need_root(&file) };
@@ -291,8 +354,10 @@ enum err systems_check_options(const struct trace_header *header, bool *are_chec
     text_copy(config.config_files, sizeof config.config_files, file.config_files);
     err = system_file_call(&file, VERB_CHECK_OPTIONS, config.command[JOB_START], info);
 
-    for (uint8_t node = 0; err == ERR_NONE && node < header->elect.nodes; node++)
-        err = check_on_node(header, &config, node, info);
+    for (uint8_t node = 0; err == ERR_NONE && node < header->elect.nodes; node++) {
+        if (set_has(header_system_nodes(header), node))
+            err = check_on_node(header, &config, node, info);
+    }
 
     /* Without namespaces the scenario has still been checked, and a real run says what lacks. */
     *are_checked = err != ERR_UNSUPPORTED;
@@ -310,19 +375,19 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     struct text path = text_in(config.path, sizeof config.path);
     struct system_file file;
 
-    /* The user's command for each job; "" leaves the job to the file.  Without a file, the nodes'
-     * command itself starts a member. */
-    const char *given[JOB_COUNT] = { system_file_find(programs->command, &file) ? ""
-                                                                                : programs->command,
-                                     setup->state, setup->client, setup->client, setup->client };
-
-    enum err err = programs_refuse_untrusted(programs->command, info);
-    if (err == ERR_NONE)
-        err = system_file_load(&file, programs, info);
+    enum err err = load_file(programs, &file, info);
     if (err == ERR_NONE)
         err = system_verbs_configure(&file, &config, info);
+    if (err != ERR_NONE)
+        return err;
+
+    /* The user's command for each job; "" leaves the job to the file.  Without a file, the nodes'
+     * command itself starts a member. */
+    const char *given[JOB_COUNT] = { file.head[0] != '\0' ? "" : programs->command, setup->state,
+                                     setup->client, setup->client, setup->client };
 
     system_file_add_path(&file, &path);
+    stores_configure(&file, header, &config);
 
     /* The line "# ports: 6379=redis 7000=gossip" gives the protocol, or a name, for the packets
      * of each port. */
@@ -331,7 +396,7 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     /* The jobs are in the order of `verbs`, so those before JOB_WRITE need no client.  The
      * user's client does several jobs, and is told which. */
     for (int i = 0; err == ERR_NONE && i < (setup->has_clients ? JOB_COUNT : JOB_WRITE); i++) {
-        if (i == JOB_LOOKUP && !setup->has_lookups)
+        if (set_is_empty(header_system_nodes(header)) || (i == JOB_LOOKUP && !setup->has_lookups))
             continue;
 
         config.is_users[i] = given[i][0] != '\0';

@@ -22,7 +22,7 @@ static void take_clients(struct summary *self, const struct state *state, int64_
     struct client_summary *clients = client_summary(self);
     const struct writes *writes = &system_state(state)->writes;
     const struct stale_reads *stale = &system_state(state)->stale;
-    const struct node_set with_client = kinds_with_client(&state->voters.kinds, state->elect.nodes);
+    const struct node_set with_client = system_state(state)->with_client;
 
     for (uint8_t client = 0; client < CLIENTS_MAX && writes->client_span_count > 0; client++) {
         if (set_has(with_client, client) || (client == CLIENT_OUTSIDE && writes->has_outside))
@@ -54,6 +54,9 @@ static void take_writes(struct summary *self, const struct state *state, int64_t
 
 static void measure(struct summary *self, const struct state *state, int64_t now_us) {
     const struct system_state *own = system_state(state);
+    if (!own->has_clients)
+        return;
+
     self->counts_writes = true;
     self->acknowledged_writes = own->writes.acknowledged;
     self->downtime_place = own->writes.has_outside ? "outside" : NULL;
@@ -68,17 +71,17 @@ static void measure(struct summary *self, const struct state *state, int64_t now
         take_writes(self, state, now_us);
 
     /* Whether a blocked port has kept primaries apart is not known. */
-    if (state->has_many_leaders && own->was_firewalled && self->split_brain_us == 0)
+    if (self->has_many_leaders && own->was_firewalled && self->split_brain_us == 0)
         self->split_brain_us = SUMMARY_UNMEASURED;
 }
 
 static struct node_set split_brain_at(const struct state *state, int64_t now_us) {
-    const struct availability now = state_availability(state, now_us);
-    if (!now.are_rivals)
+    const struct availability *now = state_system_leaders(state);
+    if (!now->are_rivals)
         return SET_EMPTY;
 
-    /* now.since_us is when these nodes began to claim the leadership together. */
-    return writes_cost(&system_state(state)->writes, now.since_us, now_us).two_nodes;
+    /* now->since_us is when these nodes began to claim the leadership together. */
+    return writes_cost(&system_state(state)->writes, now->since_us, now_us).two_nodes;
 }
 
 /* ---- intervals ---- */
@@ -219,4 +222,15 @@ static const struct summary_source by_writes = {
 
 const struct summary_source *client_summary_source(const struct state *state) {
     return system_state(state)->has_clients ? &by_writes : NULL;
+}
+
+bool client_summary_of_store(const struct state *state, int64_t now_us, struct summary *out) {
+    if (!system_state(state)->is_store || !state_is_ready(state))
+        return false;
+
+    struct availability leaders = system_state(state)->store;
+    availability_count_leaders(&leaders, state->separated_us, now_us);
+    *out = summary_by(&by_writes, state, &leaders, now_us);
+    out->source = client_summary_source(state);
+    return true;
 }

@@ -16,7 +16,8 @@ const struct json_field system_setup_fields[] = {
     FIELD("outside_client", BOOL, has_outside_client, SET),
     FIELD("lookups", BOOL, has_lookups, SET),
     FIELD("impacts", BOOL, counts_impacts, SET),
-    NUMBER("max_lost", max_lost, SET),
+    NUMBER("max_lost", max_lost.count, SET),
+    FIELD("max_lost_given", BOOL, max_lost.is_given, SET),
     POSITIVE_TIME("max_stale_us", max_stale_us, SET),
     FIELD("actions", TEXT, actions, SET),
     FIELD("fencing", BOOL, has_fencing, SET),
@@ -31,6 +32,7 @@ const struct json_field system_setup_fields[] = {
     FIELD("ends", TEXT, ends, SET),
     POSITIVE_TIME("idle_us", idle_us, SET),
     RANGE("store_nodes", store_nodes, 0, NODES_MAX - 1, SET),
+    FIELD("store_many_leaders", BOOL, store_has_many_leaders, SET),
     { .name = NULL },
 };
 #undef RECORD
@@ -48,8 +50,8 @@ const char *system_check_header(const struct trace_header *header) {
     const struct system_setup *setup = system_setup(header);
     if (setup->store_nodes >= header->elect.nodes)
         return "`store_nodes` must be fewer than the nodes";
-    if (setup->has_clients && programs_are_service(&header->programs))
-        return "a service has no `clients`";
+    if (setup->has_clients && set_is_empty(header_system_nodes(header)))
+        return "a service without a store has no `clients`";
     if ((setup->has_outside_client || setup->has_lookups) && !setup->has_clients)
         return "`outside_client` and `lookups` need `clients`";
     return NULL;

@@ -4,6 +4,8 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/trace/header.h"
+#include "core/trace/kinds.h"
+#include "core/trace/voters.h"
 
 bool programs_are_service(const struct programs *programs) {
     const struct system_setup *setup = programs_setup(programs);
@@ -13,6 +15,33 @@ bool programs_are_service(const struct programs *programs) {
 struct node_set header_store(const struct trace_header *header) {
     const uint8_t nodes = header->elect.nodes;
     return set_minus(set_all(nodes), set_all((uint8_t)(nodes - system_setup(header)->store_nodes)));
+}
+
+struct node_set header_system_nodes(const struct trace_header *header) {
+    return programs_are_service(&header->programs) ? header_store(header)
+                                                   : set_all(header->elect.nodes);
+}
+
+struct node_set header_client_nodes(const struct trace_header *header) {
+    const struct kinds *kinds = &header->programs.kinds;
+    return set_or(set_minus(header_system_nodes(header), kinds_non_members(kinds)),
+                  kinds->declared[KIND_PROXY]);
+}
+
+const char *header_leading_role(const struct trace_header *header) {
+    if (!programs_are_service(&header->programs))
+        return "leader";
+    return system_setup(header)->store_nodes > 1 ? ROLE_NAME_STORE_LEADER : "store";
+}
+
+bool header_has_many_primaries(const struct trace_header *header) {
+    return programs_have_many_leaders(&header->programs) ||
+           system_setup(header)->store_has_many_leaders;
+}
+
+bool header_limits_losses(const struct trace_header *header) {
+    const struct system_setup *setup = system_setup(header);
+    return setup->has_clients && (setup->store_nodes == 0 || setup->max_lost.is_given);
 }
 
 void header_add_system(const struct trace_header *header, struct text *out) {

@@ -19,14 +19,21 @@
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/work_summary.h"
 #include "systems/subject/trace/writes.h"
+#include "core/trace/leaders.h"
 
 /* ---- folding ---- */
 
 static void begin_system(struct state *state, const struct trace_header *header) {
     struct system_state *own = system_state(state);
     own->has_clients = system_setup(header)->has_clients;
+    own->is_store = system_setup(header)->store_nodes > 0;
+    own->nodes = header_system_nodes(header);
+    own->with_client = header_client_nodes(header);
+    text_copy(own->leading_role, sizeof own->leading_role, header_leading_role(header));
+    failovers_init(&own->store.failovers, header_has_many_primaries(header));
+
     own->writes = (struct writes){
-        .has_many_leaders = state->has_many_leaders,
+        .has_many_leaders = header_has_many_primaries(header),
         .has_outside = system_setup(header)->has_outside_client,
         .ready_us = TIME_NEVER,
         .asked_us = TIME_NEVER,
@@ -124,25 +131,74 @@ static void fold_system(struct state *state, const struct event *event) {
         on_node(state, event);
 }
 
+/* Divides primaries into sides.  The copies of a service pass nothing on between them. */
+static struct sides sides_of(const struct state *state, struct node_set primaries) {
+    const struct node_set awake = set_and(state_awake(state), system_state(state)->nodes);
+    return leaders_sides(&state->cuts, &state->voters.kinds, awake, primaries);
+}
+
+/* Finds the leaders of a store and its failovers, as the state does for those of the run. */
+static void follow_store(struct state *state, const struct event *event) {
+    struct system_state *own = system_state(state);
+    struct node_set leaders = SET_EMPTY;
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (text_equal(state->node[i].role_name, own->leading_role))
+            leaders = set_with(leaders, i);
+    }
+    leaders = set_and(leaders, set_and(own->nodes, state_awake(state)));
+
+    const bool is_elected =
+        event->kind == EVENT_ROLE && set_has(set_minus(leaders, own->store.leaders), event->node);
+    if (event->kind == EVENT_COMMAND)
+        failovers_command(&own->store.failovers, state, &event->command);
+    failovers_update(&own->store.failovers, state, event->t_us, leaders, leaders,
+                     is_elected ? event->node : NODE_NONE);
+
+    const struct sides sides = sides_of(state, leaders);
+    const struct node_set distinct =
+        own->writes.has_many_leaders ? leaders_of_sides(&sides, leaders) : leaders;
+    (void)availability_take_leaders(state, event->t_us, leaders, leaders_are_several(distinct),
+                                    &own->store);
+}
+
 static void fold_service(struct state *state, const struct event *event) {
+    struct system_state *own = system_state(state);
     fold_system(state, event);
-    work_event(&system_state(state)->work, event);
+    work_event(&own->work, event);
+    if (event->kind != EVENT_READY)
+        return;
+
+    /* What the store did while it started does not count. */
+    own->store = (struct availability){ .since_us = event->t_us };
+    failovers_init(&own->store.failovers, own->writes.has_many_leaders);
+    follow_store(state, event);
 }
 
 /* Tells the record of the writes which leaders can have taken them. */
-static void note_claims(struct state *state) {
+static void note_claims(struct state *state, const struct event *event) {
     struct system_state *own = system_state(state);
-    const struct node_set leaders = state->availability.leaders;
+    if (own->is_store)
+        follow_store(state, event);
     if (!own->has_clients)
         return;
 
-    if (state->has_many_leaders)
-        writes_divide(&own->writes, state->now_us, leaders, state_sides(state, leaders));
+    const struct node_set leaders = state_system_leaders(state)->leaders;
+    if (own->writes.has_many_leaders)
+        writes_divide(&own->writes, state->now_us, leaders, sides_of(state, leaders));
     else
-        writes_claim(&own->writes, state->now_us, leaders, state_are_apart(state, leaders));
+        writes_claim(&own->writes, state->now_us, leaders,
+                     state_are_apart(state, leaders, own->nodes));
 }
 
 /* ---- questions ---- */
+
+const struct availability *state_system_leaders(const struct state *state) {
+    return system_state(state)->is_store ? &system_state(state)->store : &state->availability;
+}
+
+bool state_store_is_away(const struct state *state) {
+    return system_state(state)->is_store && set_is_empty(system_state(state)->store.leaders);
+}
 
 struct node_set state_acting(const struct state *state) {
     struct node_set found = SET_EMPTY;
@@ -266,19 +322,9 @@ const struct subject_trace service_trace = {
     .check_header = system_check_header,
     .begin = begin_service,
     .fold = fold_service,
+    .leaders_changed = note_claims,
     .measure = measure_work,
     .summary_source = work_summary_source,
     .reflects = reflects,
     .strikes = strikes,
 };
-
-uint8_t state_serving_store(const struct state *self, struct node_set store) {
-    const char *role = set_count(store) > 1 ? ROLE_NAME_STORE_LEADER : "store";
-    for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (set_has(set_and(store, state_awake(self)), i) &&
-            text_equal(self->node[i].role_name, role))
-            return i;
-    }
-
-    return NODE_NONE;
-}

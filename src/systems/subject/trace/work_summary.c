@@ -10,6 +10,7 @@
 #include "core/trace/summary_source.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/client_summary.h"
 
 /* Copies of a service may take turns.  That is no failover, and nobody is missed between two jobs.
  */
@@ -72,6 +73,7 @@ static const struct summary_source by_work = {
     .measure = measure,
     .split_brain_at = split_brain_at,
     .follow = follow,
+    .measure_store = client_summary_of_store,
 };
 
 const struct summary_source *work_summary_source(const struct state *state) {

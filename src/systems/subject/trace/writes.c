@@ -515,7 +515,3 @@ void writes_describe_event(const struct event *event, struct text *out) {
         text_addf(out, " %s LOST, written", one ? "is" : "are");
     describe_span(span_of(event), out);
 }
-
-struct node_set kinds_with_client(const struct kinds *kinds, uint8_t nodes) {
-    return set_or(set_minus(set_all(nodes), kinds_non_members(kinds)), kinds->declared[KIND_PROXY]);
-}

@@ -18,6 +18,7 @@
 #include "tui/draw/style.h"
 #include "tui/pages/menu_faults.h"
 #include "tui/subject_tui.h"
+#include "systems/subject/trace/state.h"
 
 const struct glyph sandbox_glyphs[SYSTEM_EVENT_NONE] = {
     [SYSTEM_EVENT_STALE] = { STYLE_BAD, "✗", 8, "stale reads" },
@@ -36,8 +37,12 @@ const struct glyph sandbox_glyphs[SYSTEM_EVENT_NONE] = {
 /* Offers the actions of a real system's file.  `resign` is a statement of its own. */
 static void offer_actions(const struct fault_menu *menu) {
     const struct action_names actions = action_names(system_setup(&menu->view->header)->actions);
-    if (!set_has(state_awake(menu->view->state), menu->node))
+    const struct system_state *own = system_state(menu->view->state);
+    if (!set_has(set_and(state_awake(menu->view->state), own->nodes), menu->node))
         return;
+
+    if (own->is_store)
+        fault_menu_offer(menu, "resign store leader", "the store's own switchover");
 
     for (int i = 0; i < actions.count; i++) {
         if (text_equal(actions.name[i], VERB_RESIGN))

@@ -127,6 +127,11 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
         strip_add(strip, 16, STYLE_WARN, "no work under %s", vacant->name);
     if (trouble != NULL && state_is_ready(state))
         strip_add(strip, 17, STYLE_WARN, "the store %s", trouble);
+    const uint64_t lost = system_state(state)->writes.lost;
+    if (lost > 0)
+        strip_add(strip, 16, STYLE_BAD, "the store lost %s write%s", short_count(lost).data,
+                  plural(lost));
+
     strip_add(strip, 8, STYLE_PLAIN, "%u of %u live", set_count(set_and(copies, state_live(state))),
               set_count(copies));
     strip_add(strip, 12, STYLE_PLAIN, "measured by %s",
@@ -181,6 +186,19 @@ static void add_unreached(struct panel *panel, struct node_set among) {
                    text_temp("✂ %s", short_letters(away).data));
 }
 
+/* Adds those of the store's own numbers that are above zero, the worst first. */
+static void add_store_numbers(struct panel *panel) {
+    struct summary store;
+    (void)summary_of_store(panel->view->state, panel->now_us, &store);
+
+    for (enum summary_number number = SUMMARY_NUMBERS; number-- > 0;) {
+        struct text line = text_local(64);
+        if (summary_value(&store, number) > 0)
+            summary_describe_number(&store, number, &line);
+        add_line(panel, number >= SUMMARY_SPLIT_BRAIN ? STYLE_ERROR : STYLE_PLAIN, line.data);
+    }
+}
+
 static void add_store(struct panel *panel) {
     const uint8_t node = panel->node;
     const char *role = panel->state->role_name;
@@ -192,6 +210,8 @@ static void add_store(struct panel *panel) {
 
     add_line(panel, STYLE_PLAIN, system_setup(&panel->view->header)->system);
     add_unreached(panel, set_all(panel->view->nodes));
+    if (set_has(system_state(panel->view->state)->store.leaders, node))
+        add_store_numbers(panel);
 }
 
 /* Adds for how long a running copy has waited for the store, or that it cannot reach it. */

@@ -99,7 +99,7 @@ static void describe_bars(const struct view *view, struct bars *out) {
                 "writes %s, last minute:", by_leader ? "to each node" : "of each client");
 
     const struct node_set without_client =
-        set_minus(kinds_non_members(kinds), kinds_with_client(kinds, NODES_MAX));
+        set_minus(kinds_non_members(kinds), header_client_nodes(&view->header));
     for (uint8_t node = 0; node < view->nodes; node++) {
         out->count[node] = count_writes(writes->node[node].acknowledged, writes->node[node].lost);
         if (set_has(without_client, node))
