@@ -64,13 +64,13 @@ class PrimaryClient(Client):
             server.put(number)
         return node
 
-    def _is_primary_here(self) -> bool:
+    def is_primary_here(self) -> bool:
         with self._local as server:
             return server.is_primary()
 
     def lookup(self, number: int) -> tuple[bool, str | None]:
         """It asks the server on this node whenever that claims to be the primary."""
-        is_local = NODE in MEMBERS and attempt(self._is_primary_here)
+        is_local = NODE in MEMBERS and attempt(self.is_primary_here)
         with self._local if is_local else self._primary as server:
             if not is_local and not server.is_primary():
                 raise Refused("it is no longer the primary")

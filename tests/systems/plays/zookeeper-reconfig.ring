@@ -1,9 +1,8 @@
 # A third voter is added by reconfig, and an observer leaves.
-# ringleader run zookeeper-reconfig.ring -n 4 --timeouts short -- zookeeper reconfigEnabled=true C:join=manual D:peerType=observer load-mb=1
+# ringleader run zookeeper-reconfig.ring -n 4 --timeouts short -- zookeeper reconfigEnabled=true C:spare=yes D:peerType=observer
 +0s  expect role D observer within 20P
-+0s  call load A
 +0s  call join C
-+0s  call leave D
++0s  call remove D on A
 +0s  kill leader
 +0s  expect log "client: the session is SUSPENDED" within 20P
 +0s  expect writes within 20P

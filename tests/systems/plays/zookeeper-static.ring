@@ -1,5 +1,5 @@
 # A server is replaced by changing the files and restarting.
-# ringleader run zookeeper-static.ring --timeouts short -- zookeeper C:join=manual session-timeout-ms=6000
+# ringleader run zookeeper-static.ring --timeouts short -- zookeeper C:spare=yes
 +0s  kill B
 +0s  call remove B on A
 +0s  call join C

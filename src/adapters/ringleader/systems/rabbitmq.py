@@ -1,0 +1,400 @@
+"""RabbitMQ with a quorum queue."""
+
+import contextlib
+import gc
+import os
+import signal
+import socket
+import time
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any, NoReturn
+from urllib.parse import quote
+
+from ringleader import Client, Failed, Library, Option, Refused, Remedies, Role, System, action
+from ringleader.config import ConfigFile, Reason, Rules, merged, seconds
+from ringleader.errors import failures, reason_of, wait_until
+from ringleader.membership import began_as, begin_as, end_spare, spare_option, successor
+from ringleader.network import Link
+from ringleader.node import (
+    NEAREST,
+    NODE,
+    NODE_DIR,
+    PEERS,
+    RUN_DIR,
+    SHARED_DIR,
+    SHORT,
+    Mark,
+    log,
+    write_lines,
+)
+from ringleader.process import Server, output, require
+from ringleader.proxy import Proxy, proxies
+
+pika = Library("pika", errors=("exceptions.AMQPError",))
+
+PORT = 5672
+QUEUE = "writes"
+HAS_QUEUE = Mark("has-queue")
+STUCK_S = 2
+
+POLL_INTERVAL = "raft.adaptive_failure_detector.poll_interval"
+SHORT_SETTINGS = {POLL_INTERVAL: 1000, "net_ticktime": 8}
+REFUSAL = r"\[error\] <[\d.]+> +((?:You've tried to set|- ).*)"
+RULES = Rules(
+    replaced={
+        Reason.ADDRESS: "listeners.tcp*",
+        Reason.PEERS: "cluster_formation.*",
+        Reason.PROCESS: "log.*",
+        Reason.ACCESS: "loopback_users*",
+    },
+    left_out={
+        Reason.CERTIFICATE: "*ssl* trust_store.*",
+        Reason.PATH: "*load_definitions definitions.* *data_dir",
+        # No plugin is enabled, so none listens.
+        Reason.ADDRESS: "distribution.listener.* management* prometheus.* mqtt.* stomp.* web_* "
+        "stream.* proxy_protocol",
+        Reason.ACCESS: "auth_* default_permissions.*",
+        Reason.PROCESS: "disk_free_limit.* total_memory_available_override_value",
+    },
+)
+
+# Does what `rabbitmqctl eval` does, without starting an Erlang for each question.
+EVALUATOR_PORT = 5600
+EVALUATOR = """spawn(fun() ->
+    {ok, Socket} = gen_udp:open(PORT, [{ip, loopback}]),
+    Answer = fun(Host, Port, Text) ->
+        {ok, Code} = erl_parse:parse_exprs(element(2, erl_scan:string(Text))),
+        Words = try element(2, erl_eval:exprs(Code, [])) catch _:_ -> [] end,
+        gen_udp:send(Socket, Host, Port, [io_lib:format("~w ", [Word]) || Word <- Words]) end,
+    (fun Loop() -> receive {udp, _, H, P, T} -> spawn(fun() -> Answer(H, P, T) end) end, Loop()
+     end)() end)""".replace("PORT", str(EVALUATOR_PORT))
+
+# The questions. Those about the queue begin with its Name, and with Queue, its name in Raft.
+NAMES = f"""{{ok, Vhost}} = application:get_env(rabbit, default_vhost),
+    Name = rabbit_misc:r(Vhost, queue, <<"{QUEUE}">>),
+    {{ok, Queue}} = rabbit_queue_type_util:qname_to_internal_name(Name), """
+STATE = """Role = ets:lookup_element(ra_state, Queue, 2),
+    #{term := Term, commit_index := Committed, last_index := Last} =
+        ra_counters:counters({Queue, node()}, [term, commit_index, last_index]),
+    Leader = case ra_leaderboard:lookup_leader(Queue) of {_, Node} -> Node; _ -> none end,
+    [Role, Term, Leader, Committed, Last]"""
+MESSAGES = """{ok, Count, _} =
+    ra:consistent_query({Queue, node()}, fun rabbit_fifo:query_messages_total/1, 1000), [Count]"""
+OBSERVES = """ready = rabbit_boot_state:get(), {ok, Record} = rabbit_amqqueue:lookup(Name),
+    false = lists:member(node(), rabbit_amqqueue:get_quorum_nodes(Record)), [true]"""
+TRANSFER = "[ra:transfer_leadership({Queue, node()}, {Queue, 'rabbit@%s'})]"
+SERVING = "rabbit_nodes:list_serving()"
+SETTINGS = {
+    POLL_INTERVAL: "[application:get_env(aten, poll_interval, 0)]",
+    "net_ticktime": "[case net_kernel:get_net_ticktime() of {_, Next} -> Next; Now -> Now end]",
+    "heartbeat": "[element(2, application:get_env(rabbit, heartbeat))]",
+}
+
+
+def ask(code: str, timeout_s: float = 2) -> list[str]:
+    """Returns the list that this Erlang code gives on this node; empty if it fails."""
+    with socket.socket(type=socket.SOCK_DGRAM) as evaluator, contextlib.suppress(OSError):
+        evaluator.settimeout(timeout_s)
+        evaluator.connect(("127.0.0.1", EVALUATOR_PORT))
+        evaluator.send(f"{code}.".encode())
+        return evaluator.recv(4096).decode().split()
+    return []
+
+
+def order(code: str) -> None:
+    if (answer := ask(code, timeout_s=30)) != ["ok"]:
+        raise Failed(f"RabbitMQ answers: {' '.join(answer) or 'nothing'}")
+
+
+class Late(BaseException):
+    """Interrupts pika, which has no timeout for an answer."""
+
+
+@contextlib.contextmanager
+def within(timeout_s: float) -> Iterator[None]:
+    def interrupt(*_: object) -> NoReturn:
+        raise Late
+
+    signal.signal(signal.SIGALRM, interrupt)
+    signal.setitimer(signal.ITIMER_REAL, timeout_s)
+    try:
+        yield
+    except Late:
+        raise TimeoutError from None
+    finally:
+        signal.setitimer(signal.ITIMER_REAL, 0)
+
+
+def read_config(file: ConfigFile) -> Mapping[str, str]:
+    for number, line in file.lines("#%"):
+        if line.startswith("["):
+            raise file.error("Erlang terms cannot be read: give rabbitmq.conf", number)
+
+    settings = {
+        name: value if value.startswith("'") else value.partition("#")[0].strip()
+        for name, value in file.assignments().items()
+    }
+    return file.kept(settings, RULES)
+
+
+class RabbitMQ(System):
+    """RabbitMQ with one quorum queue, and no plugins. A proxy runs HAProxy, which only connects.
+
+    The leader is the Raft leader of that queue. A partitioned leader never steps down, and
+    rabbitmqctl keeps calling it the leader. Here it is `stuck` once it has not committed for 2 s.
+
+    Our client tries its own node first, and waits for the publisher confirm of each message. An
+    acknowledged message is lost if no consumer ever receives it.
+
+        ringleader survey rabbitmq --config rabbitmq.conf
+        ringleader -- rabbitmq raft.adaptive_failure_detector.poll_interval=3000 net_ticktime=10
+
+    Several files are joined, as those in conf.d are.
+
+    Roles: leader, stuck, follower, candidate and the other states of Ra; observer, which serves
+    clients but has no replica of the queue; and stopped, where only Erlang runs.
+    """
+
+    title = "RabbitMQ quorum queue"
+    install = (
+        "micromamba create -y -p ~/.local/share/ringleader/rabbitmq -c conda-forge "
+        "rabbitmq-server pika"
+    )
+    libraries = (pika,)
+    config_names = ("rabbitmq.conf",)
+    proxy = Proxy(PORT)
+    ports = {25672: "erlang", PORT: "amqp", 4369: "epmd"}
+    server_pattern = "-s rabbit boot"
+    driver = pika
+    client_timeout_s = 2
+    remedies = Remedies(
+        downtime=f"for a quicker failover, see `{POLL_INTERVAL}` and `net_ticktime`",
+        app_waits="Set a shorter heartbeat and a timeout for connecting, and give it all nodes.",
+        app_errors="Open a new connection and channel after each failure, to another node or "
+        "through a proxy (--set kinds=D=proxy).",
+    )
+
+    metadata = Option(
+        "default",
+        "`mnesia` keeps Khepri off, so that cluster_partition_handling counts",
+        choices=("mnesia",),
+    )
+    spare = spare_option()
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        theirs = map(read_config, self.config_files)
+        self.conf = merged(SHORT_SETTINGS if SHORT else {}, *theirs, self.overrides)
+        self._leaderless_s = self._progress_s = time.monotonic()
+        self._committed = ""
+
+    def version(self) -> str:
+        home = require("rabbitmq-server").parent.parent
+        for plugin in home.glob("plugins/rabbit-*"):
+            return f"RabbitMQ {plugin.name.split('-')[1]}"
+        raise Failed(f"RabbitMQ's plugins are not in {home}")
+
+    def failover_s(self) -> float:
+        return 2 * seconds(self.conf.get(POLL_INTERVAL, 5000), unit_s=0.001) + 2
+
+    def url(self, host: str) -> str:
+        def part(name: str, default: str) -> str:
+            return quote(self.conf.get(f"default_{name}", default).strip("'"), safe="")
+
+        login = f"{part('user', 'guest')}:{part('pass', 'guest')}"
+        return f"amqp://{login}@{host}:{PORT}/{part('vhost', '/')}"
+
+    def variables(self) -> Mapping[str, str]:
+        return {
+            "AMQP_URL": self.url("{host}"),
+            "RABBITMQ_URL": self.url("{host}"),
+            "RABBITMQ_HOST": "{host}",
+            "RABBITMQ_HOSTS": f"{{hosts:{PORT}}}",
+            "RABBITMQ_PORT": str(PORT),
+        }
+
+    # ---- starting ----
+
+    def _environment(self) -> dict[str, str]:
+        return {
+            **os.environ,
+            "HOME": str(NODE_DIR),
+            "RABBITMQ_NODENAME": f"rabbit@{NODE}",
+            "RABBITMQ_LOGS": "-",
+            "RABBITMQ_LOG_BASE": str(NODE_DIR),
+            "RABBITMQ_PID_FILE": f"{RUN_DIR}/rabbitmq.pid",
+            "RABBITMQ_CONFIG_FILE": f"{NODE_DIR}/rabbitmq.conf",
+            "RABBITMQ_MNESIA_BASE": f"{NODE_DIR}/data",
+            "RABBITMQ_ENABLED_PLUGINS_FILE": f"{NODE_DIR}/plugins",
+            "RABBITMQ_SCHEDULER_BIND_TYPE": "u",  # the nodes share the cores
+            "ERL_FLAGS": "+S 1 +sbwt none +sbwtdcpu none +sbwtdio none",
+            "ERL_CRASH_DUMP_SECONDS": "0",
+            **({"RABBITMQ_FEATURE_FLAGS": "-khepri_db"} if self.metadata == "mnesia" else {}),
+        }
+
+    def start(self) -> int:
+        os.chdir(NODE_DIR)
+        begin_as("spare" if self.spare else "member")
+
+        settings = {
+            **self.conf,
+            "loopback_users": "none",
+            "log.console.use_colors": "off",
+            "cluster_formation.peer_discovery_backend": "classic_config",
+        }
+        for i, host in enumerate(sorted({NODE, *began_as("member")}), 1):
+            settings[f"cluster_formation.classic_config.nodes.{i}"] = f"rabbit@{host}"
+        write_lines(NODE_DIR / "rabbitmq.conf", (f"{key} = {settings[key]}" for key in settings))
+
+        cookie = NODE_DIR / ".erlang.cookie"
+        cookie.touch(0o600)
+        cookie.write_text("ring")
+
+        command = ["rabbitmq-server", "-eval", EVALUATOR]
+        return Server(command, refusal=REFUSAL, popen={"env": self._environment()}).run()
+
+    def channel(self, host: str) -> Any:
+        return pika.BlockingConnection(pika.URLParameters(self.url(host))).channel()
+
+    def _create_queue(self) -> None:
+        """The first member does that, once all serve."""
+        members = began_as("member")
+        if members[0] != NODE or len(ask(SERVING)) != len(members):
+            return
+
+        arguments = {"x-queue-type": "quorum", "x-quorum-initial-group-size": len(members)}
+        if not self.version().startswith("RabbitMQ 3."):
+            arguments["x-delivery-limit"] = -1
+        try:
+            with within(10):
+                self.channel(NODE).queue_declare(QUEUE, durable=True, arguments=arguments)
+        except failures() as error:
+            log(f"client: the queue is not created: {reason_of(error)}")
+
+    # ---- watching ----
+
+    def can_fail_over(self) -> bool:
+        if not any("@" in word for word in ask(NAMES + STATE)):
+            self._leaderless_s = time.monotonic()
+            self._create_queue()
+            return bool(HAS_QUEUE and ask(NAMES + OBSERVES))
+
+        # The failure detector misses a node that fails before it has been polled once.
+        HAS_QUEUE.set()
+        poll_ms = ask(SETTINGS[POLL_INTERVAL])
+        return bool(poll_ms) and time.monotonic() > self._leaderless_s + int(poll_ms[0]) / 1000
+
+    def role(self) -> Role | None:
+        if not (state := ask(NAMES + STATE)):
+            self._progress_s = time.monotonic()
+            if ask("[rabbit_boot_state:get()]") == ["stopped"]:
+                return Role("stopped")
+            return Role("observer") if ask(NAMES + OBSERVES) else None
+
+        name, term, leader, committed, last = state
+        if name != "leader" or committed != self._committed or committed == last:
+            self._committed, self._progress_s = committed, time.monotonic()
+        elif time.monotonic() > self._progress_s + STUCK_S:
+            name = "stuck"
+
+        name = {"pre_vote": "candidate", "await_condition": "follower"}.get(name, name)
+        leader = leader.partition("@")[2]
+        return Role(name, term, leader if name == "follower" and leader in PEERS else None)
+
+    def read_settings(self) -> Mapping[str, object]:
+        return {name: value for name, code in SETTINGS.items() for value in ask(code)}
+
+    def given_settings(self) -> Mapping[str, object]:
+        return self.overrides
+
+    def client(self) -> Client:
+        return QueueClient(self)
+
+    # ---- actions ----
+
+    def _control(self, *command: str) -> str:
+        return output(*command, env=self._environment(), cwd=NODE_DIR).strip()
+
+    @action
+    def resign(self, target: str | None = None) -> str:
+        """Transfers the queue's leadership, as `rabbitmq-queues rebalance` does."""
+        if ask(NAMES + STATE)[:1] != ["leader"]:
+            raise Refused(f"{NODE} is not the leader of the queue")
+
+        serving = ask(SERVING, timeout_s=10)
+        follower = successor((peer for peer in PEERS if f"rabbit@{peer}" in serving), target)
+        order(NAMES + TRANSFER % follower)
+        return f"the leadership is being transferred to {follower}"
+
+    @action
+    def drain(self) -> str:
+        """rabbitmq-upgrade drain"""
+        order("[rabbit_maintenance:drain()]")
+        return f"{NODE} is in maintenance mode"
+
+    @action
+    def undrain(self) -> str:
+        """rabbitmq-upgrade revive"""
+        order("[rabbit_maintenance:revive()]")
+        return f"{NODE} has left maintenance mode"
+
+    @action
+    def join(self) -> str:
+        """Starts this spare, which finds the cluster, and runs `rabbitmq-queues grow`."""
+        end_spare()
+        wait_until(lambda: ask("[rabbit:is_serving()]") == ["true"])
+        self._control("rabbitmq-queues", "grow", f"rabbit@{NODE}", "all")
+        return f"{NODE} has joined the cluster"
+
+    @action
+    def remove(self, target: str) -> str:
+        """rabbitmqctl forget_cluster_node; the target has to be down"""
+        return self._control("rabbitmqctl", "forget_cluster_node", f"rabbit@{target}")
+
+
+class Publisher:
+    """It has no close(), which would wait for the node. The garbage collector closes its socket."""
+
+    def __init__(self, system: RabbitMQ, host: str) -> None:
+        gc.collect()
+        with within(system.client_timeout_s):
+            self.channel = system.channel(host)
+            self.channel.confirm_delivery()
+
+
+class QueueClient(Client):
+    def __init__(self, system: RabbitMQ) -> None:
+        self._system = system
+        self._link = Link(lambda host: Publisher(system, host), proxies() or NEAREST)
+        self._persistent = pika.BasicProperties(delivery_mode=2)
+
+    def write(self, number: int) -> None:
+        """The node forwards it, and does not say to which leader. Unless a message is mandatory, it
+        is confirmed even if it finds no queue."""
+        if not HAS_QUEUE:
+            raise Refused("there is no queue yet")
+        with self._link as publisher, within(self._system.client_timeout_s):
+            publisher.channel.basic_publish(
+                "", QUEUE, str(number), self._persistent, mandatory=True
+            )
+
+    def read(self) -> Iterable[int]:
+        """All readers move messages to one file. It is whole once the queue holds none, not even
+        one that another reader has yet to acknowledge."""
+        path = SHARED_DIR / "consumed"
+        with within(15), path.open("a", buffering=1) as consumed:
+            channel = self._system.channel(NODE)
+            for delivery, _, body in channel.consume(QUEUE, inactivity_timeout=0.03):
+                if delivery:
+                    consumed.write(f"{int(body)} {'again' if delivery.redelivered else 'first'}\n")
+                    channel.basic_ack(delivery.delivery_tag)
+                elif ask(NAMES + MESSAGES) == ["0"]:
+                    channel.connection.close()
+                    break
+            else:
+                raise Failed("the server has cancelled the consumer")
+
+        # A message that is delivered again was not written again.
+        rows = [line.split() for line in path.read_text().split("\n")[:-1]]
+        numbers = [int(number) for number, when in rows if when == "first"]
+        return [*numbers, *{int(number) for number, _ in rows}.difference(numbers)]

@@ -1,0 +1,275 @@
+"""Redis Cluster."""
+
+import os
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from ringleader import Client, Failed, Option, Refused, Remedies, Role, UsageError, action
+from ringleader.client import Connection, PrimaryClient
+from ringleader.config import seconds
+from ringleader.errors import attempt, wait_until
+from ringleader.membership import began_as, begin_as, end_spare, spare_option, successor
+from ringleader.node import (
+    HOME,
+    NODE,
+    NODE_DIR,
+    NODES,
+    SHORT,
+    SPARE,
+    address_of,
+    node_at,
+    write_lines,
+)
+from ringleader.process import Server
+from ringleader.shared.redis import (
+    PORT,
+    REFUSAL,
+    Directive,
+    RedisServers,
+    directives,
+    is_for_sentinel,
+    value_of,
+)
+
+BUS_PORT = 16379
+SLOTS = 16384
+SLOT = 158  # of the clients' key
+
+
+def first_id(node: str) -> str:
+    return f"{NODES.index(node) + 1:02x}" * 20
+
+
+class Entry:
+    """A line of CLUSTER NODES, as `host` has sent it. `node` is None if no node has its address."""
+
+    def __init__(self, line: str, host: str) -> None:
+        self.id, address, flags, self.master_id, _, _, self.epoch, _, *slots = line.split()
+        self.flags = flags.split(",")
+        self.node = host if "myself" in self.flags else node_at(address.partition(":")[0])
+
+        bounds = [word.split("-") for word in slots if not word.startswith("[")]
+        self.has_slots = bool(bounds)
+        self.is_leader = any(int(pair[0]) <= SLOT <= int(pair[-1]) for pair in bounds)
+
+
+def voters(entries: Sequence[Entry]) -> list[str]:
+    """A failover needs a majority of all masters, of which the shard's own has failed. If their
+    number is odd, that is the same as a majority of the others."""
+    masters = [one for one in entries if one.has_slots]
+    if len(masters) % 2 and len(masters) > 1:
+        masters = [one for one in masters if not one.is_leader]
+
+    names = [one.node for one in masters if one.node]
+    return sorted(set(names)) if len(names) == len(masters) else []
+
+
+class RedisCluster(RedisServers):
+    """A Redis Cluster, of which one shard is measured.
+
+    The first three nodes are masters, and the others are replicas. A begins with all slots but one
+    for each other master. A server that exits is started again after a second. Unless a setting
+    says otherwise, cluster-require-full-coverage is off while a shard has no replica.
+
+    Our client writes to one slot. After a failure it asks its own node for that slot's master.
+
+        ringleader survey redis-cluster --config redis.conf
+        ringleader -n 6 -- redis-cluster replicas=spread --cluster-node-timeout 5000
+
+    Roles:
+        leader      accepts a write for the clients' slot
+        refusing    is the master of that slot, but refuses writes
+        follower    is a replica of that master; `syncing` while it waits for a copy of the data
+        witness     is the master of another shard, and so votes
+        observer    is any other replica, or a master without slots
+        removed     has no slots, and knows no other node
+    """
+
+    title = "Redis Cluster"
+    config_names = ("redis.conf",)
+    nodes = 4
+    minimum_nodes = 3
+    voters = ("B", "C")
+    ports = {PORT: "redis", BUS_PORT: "redis-bus"}
+    server_pattern = "[cluster]"
+    reported = ("cluster-node-timeout", "cluster-require-full-coverage", *RedisServers.reported)
+    remedies = Remedies(
+        lost_writes="see `cluster-node-timeout` and `min-replicas-to-write`",
+        lost_on_restart="see `appendonly` and `appendfsync`, and let no master restart without "
+        "its data",
+        split_brain="see `min-replicas-to-write`",
+        downtime="for a quicker failover, see `cluster-node-timeout`",
+        app_waits="Set timeouts for connecting and for each answer, and let the driver refresh its "
+        "map of slots after each failure.",
+        app_errors="Use the driver's cluster client with the addresses of several nodes, and let "
+        "it refresh its map of slots after each failure.",
+    )
+
+    shards = Option(
+        3,
+        "so many of the nodes are masters. If that is even or 1, name the replicas in a scenario, "
+        "for `follower` and `others` leave them out.",
+    )
+    replicas = Option(
+        "first", "all replicas follow A, or are dealt out to the shards", choices=("spread",)
+    )
+    spare = spare_option()
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        for file, lines in self.parsed:
+            if is_for_sentinel(file) or value_of(lines, "cluster-enabled").lower() == "no":
+                raise file.error(
+                    f"this is for no cluster, but for the system {self.product.lower()}"
+                )
+
+    def failover_s(self) -> float:
+        timeout = value_of(self.server_lines(), "cluster-node-timeout") or 15_000
+        return 1.5 * seconds(timeout, unit_s=0.001) + 2
+
+    def cluster_variables(self) -> Mapping[str, str]:
+        return {"REDIS_CLUSTER_NODES": f"{{hosts:{PORT}}}"}
+
+    # ---- starting ----
+
+    def server_lines(self) -> list[Directive]:
+        return directives({"cluster-node-timeout": 2000} if SHORT else {}) + super().server_lines()
+
+    def _first_table(self, members: Sequence[str]) -> Iterator[str]:
+        """Yields nodes.conf as `redis-cli --cluster create` would leave it, only sooner."""
+        for i, node in enumerate(members):
+            if i < self.shards:
+                slots = i - 1 if i else f"{self.shards - 1}-{SLOTS - 1}"
+                what = f"master - 0 0 {i + 1} connected {slots}"
+            else:
+                shard = i % self.shards if self.replicas == "spread" else 0
+                what = f"slave {first_id(members[shard])} 0 0 {shard + 1} connected"
+
+            who = f"{first_id(node)} {address_of(node)}:{PORT}@{BUS_PORT}"
+            yield f"{who} myself,{what}" if node == NODE else f"{who} {what}"
+        yield f"vars currentEpoch {self.shards} lastVoteEpoch 0"
+
+    def check_options(self) -> None:
+        if NODE in NODES[self.shards :]:
+            self.check_replica_login()
+
+    def start(self) -> int:
+        os.chdir(NODE_DIR)
+        begin_as("spare" if self.spare else "member")
+        members = began_as("member")
+        if not 1 <= self.shards <= len(members):
+            raise UsageError(
+                f"invalid option shards={self.shards}: there are {len(members)} members"
+            )
+
+        if NODE in members and not (NODE_DIR / "nodes.conf").exists():
+            write_lines(NODE_DIR / "nodes.conf", self._first_table(members))
+
+        all_have_replicas = self.replicas == "spread" and len(members) >= 2 * self.shards
+        lines = [
+            "cluster-enabled yes",
+            f"cluster-require-full-coverage {'yes' if all_have_replicas else 'no'}",
+            *self.server_lines(),
+            *self.listening_lines(PORT),
+        ]
+        write_lines(NODE_DIR / "redis.conf", lines)
+        return Server([self.program, "redis.conf"], "always", refusal=REFUSAL).run()
+
+    # ---- watching ----
+
+    def cluster(self, *words: object, host: str = NODE) -> str:
+        """Sends a subcommand of CLUSTER, and returns the answer as it comes."""
+        return str(self.ask(host).execute_command("CLUSTER", *words))
+
+    def table(self, host: str = NODE) -> list[Entry]:
+        """Returns the nodes that this host knows, itself first."""
+        entries = [Entry(line, host) for line in self.cluster("NODES", host=host).splitlines()]
+        known = [one for one in entries if "handshake" not in one.flags]
+        return sorted(known, key=lambda one: "myself" not in one.flags)
+
+    def can_fail_over(self) -> bool:
+        is_linked = self.ask().info("replication").get("master_link_status") != "down"
+        return is_linked and "cluster_state:ok" in self.cluster("INFO")
+
+    def role(self) -> Role:
+        own, *others = entries = self.table()
+        master = next((one for one in entries if one.is_leader), None)
+        if own is master:
+            return Role(self.master_role(), own.epoch, voters=voters(entries))
+
+        if own.has_slots:
+            name = "witness"
+        elif master and own.master_id == master.id:
+            name = self.replica_role()
+        else:
+            name = "observer" if others else "removed"
+        return Role(name, master.epoch, master.node, voters(entries)) if master else Role(name)
+
+    def client(self) -> Client:
+        return SlotClient(self)
+
+    # ---- actions ----
+
+    def _id_of(self, node: str) -> str:
+        for one in self.table():
+            if one.node == node:
+                return one.id
+        raise Refused(f"{NODE} does not know {node}")
+
+    @action
+    def resign(self, target: str | None = None) -> str:
+        """CLUSTER FAILOVER on a replica of this master"""
+        own, *others = self.table()
+        if not own.has_slots:
+            raise Refused(f"{NODE} is not the master of a shard")
+
+        able = [one.node for one in others if one.flags == ["slave"] and one.master_id == own.id]
+        replica = successor((node for node in NODES if node in able), target)
+        self.cluster("FAILOVER", host=replica)
+        return f"{replica} has begun a manual failover"
+
+    @action
+    def takeover(self) -> str:
+        """CLUSTER FAILOVER TAKEOVER on this replica, which needs no votes"""
+        self.cluster("FAILOVER", "TAKEOVER")
+        return f"{NODE} has made itself the master"
+
+    @action
+    def join(self, target: str) -> str:
+        """CLUSTER MEET and CLUSTER REPLICATE, so that this node becomes the target's replica"""
+        if SPARE:
+            end_spare()
+        wait_until(self.table, timeout_s=30)
+
+        self.cluster("MEET", address_of(target), PORT)
+        if not (master_id := wait_until(lambda: self._id_of(target), timeout_s=15)):
+            raise Failed(f"{target} does not answer")
+        self.cluster("REPLICATE", master_id)
+        return f"{NODE} is a replica of {target}"
+
+    @action
+    def remove(self, target: str) -> str:
+        """CLUSTER FORGET on all other nodes that answer"""
+        node_id = self._id_of(target)
+        others = [node for node in NODES if node != target]
+        done = [node for node in others if attempt(self.cluster, "FORGET", node_id, host=node)]
+        if not done:
+            raise Failed(f"no node has forgotten {target}")
+        return f"{target} is forgotten by {', '.join(done)}"
+
+
+class SlotClient(PrimaryClient):
+    def __init__(self, system: RedisCluster) -> None:
+        super().__init__(system.connect, HOME)
+        self._system = system
+
+    def connect_to_primary(self, host: str) -> Connection:
+        for one in self._system.table(host):
+            if one.is_leader and one.node:
+                return self.connect(one.node)
+        raise Refused("no master serves the clients' slot")
+
+    def is_primary_here(self) -> bool:
+        return self._system.table()[0].is_leader
+
+    def read(self) -> Iterable[int]:
+        return self.connect_to_primary(NODE).numbers()

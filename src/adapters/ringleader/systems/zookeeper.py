@@ -1,0 +1,333 @@
+"""ZooKeeper."""
+
+import logging
+import os
+import socket
+import struct
+from collections.abc import Iterable, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from ringleader import (
+    Client,
+    Failed,
+    Library,
+    Refused,
+    Remedies,
+    Role,
+    System,
+    UsageError,
+    action,
+)
+from ringleader.config import Reason, Rules, for_this_node, seconds
+from ringleader.errors import add_failure, attempt, wait_until
+from ringleader.membership import begin_as, end_spare, require_spare, spare_option
+from ringleader.node import (
+    ALONE,
+    HOME,
+    NODE,
+    NODE_DIR,
+    NODES,
+    NUMBER,
+    OUTSIDE,
+    PEERS,
+    SHARED_DIR,
+    SHORT,
+    WAS_READY,
+    Mark,
+    log,
+    write_lines,
+)
+from ringleader.process import Server, require
+
+kazoo = Library("kazoo.client", errors=("KazooException",))
+
+CLIENT_PORT = 2181
+QUORUM_PORT = 2888
+ELECTION_PORT = 3888
+JARS = Path("/usr/share/java")
+ZOO_CFG = NODE_DIR / "zoo.cfg"
+JAVA = [
+    "java",
+    "-Xms32m",
+    "-XX:-UsePerfData",
+    "-XX:+UseSerialGC",
+    "-XX:TieredStopAtLevel=1",
+    "-Djava.net.preferIPv4Stack=true",
+    "-Dorg.slf4j.simpleLogger.showShortLogName=true",
+    "-Dorg.slf4j.simpleLogger.showDateTime=true",
+    "-Dorg.slf4j.simpleLogger.dateTimeFormat=yyyy-MM-dd HH:mm:ss,SSS",
+    f"--class-path={JARS}/zookeeper.jar:{JARS}/slf4j-simple.jar",
+]
+REFUSAL = r"(?s:.*)(?:Caused by: |\n)(?:\w+[.$])+(\w+Exception: .*)"  # the innermost cause
+
+DEFAULTS = {"tickTime": 2000, "initLimit": 10, "syncLimit": 5}
+SHORT_SETTINGS = {
+    "tickTime": 400,
+    "cnxTimeout": 1000,
+    "fastleader.maxNotificationInterval": 1000,
+    "maxSessionTimeout": 40_000,  # it is 20 ticks, and short ones must not shorten any session
+}
+REPORTED = (*DEFAULTS, "minSessionTimeout", "maxSessionTimeout", "forceSync")
+RULES = Rules(
+    replaced={
+        Reason.ADDRESS: "clientPort admin.enableServer",
+        Reason.PEERS: "server.* dynamicConfigFile standaloneEnabled",
+        Reason.PATH: "dataDir dataLogDir",
+        Reason.ACCESS: "4lw.commands.whitelist",
+    },
+    left_out={
+        Reason.ADDRESS: "clientPortAddress admin.* metricsProvider.* observerMasterPort",
+        Reason.PEERS: "peerType group.* weight.* version",
+        Reason.PATH: "oraclePath traceFile",
+        Reason.CERTIFICATE: "*ssl* secureClientPort* *portUnification",
+        Reason.ACCESS: "authProvider.* *sasl* quorum.auth.* kerberos.* enforce.auth.* "
+        "requireClientAuthScheme",
+    },
+    secrets="*superDigest",
+)
+
+MEMBERS_HAVE_CHANGED = Mark("members-have-changed")
+
+
+def entry_path(node: str) -> Path:
+    """The list of servers is kept as a shared file for each line."""
+    return SHARED_DIR / f"server-{node}"
+
+
+def ask(word: str, separator: str) -> dict[str, str]:
+    """Sends a four-letter word to this node's server."""
+    with socket.create_connection(("127.0.0.1", CLIENT_PORT), timeout=2) as server:
+        server.sendall(word.encode())
+        return dict(line.strip().partition(separator)[::2] for line in server.makefile())
+
+
+def followed() -> str | None:
+    """No status names the leader, but a follower has an established connection to it."""
+    for line in Path("/proc/net/tcp").read_text().splitlines():
+        remote, tcp_state = line.split()[2:4]
+        if remote.endswith(f":{QUORUM_PORT:04X}") and tcp_state == "01":
+            return socket.inet_ntoa(struct.pack("I", int(remote[:8], 16)))
+    return None
+
+
+def voters() -> list[str]:
+    settings = ask("conf", "=") if MEMBERS_HAVE_CHANGED else {}
+    entries = {node: settings.get(f"server.{i}", "") for i, node in enumerate(NODES, 1)}
+    return [node for node in NODES if ":participant" in entries[node]]
+
+
+def new_session(hosts: Sequence[str]) -> Any:
+    logging.disable()
+    retry = {"max_tries": -1, "max_delay": 0.5}
+    session = kazoo.KazooClient(",".join(hosts), 3 if SHORT else 10, connection_retry=retry)
+    add_failure(session.handler.timeout_exception)
+    return session
+
+
+class ZnodeClient(Client):
+    def __init__(self, timeout_s: float) -> None:
+        self._timeout_s = timeout_s
+        self._session = new_session(HOME)
+        self._session.add_listener(self._log_loss)
+        self._has_connected = self._session.start_async()
+
+    def _log_loss(self, state: str) -> None:
+        if state != "CONNECTED":
+            log(f"client: the session is {state}")
+
+    def _connected(self) -> Any:
+        if not self._session.connected:
+            raise Refused("the client has no connection")
+        return self._session
+
+    def write(self, number: int) -> None:
+        """The node forwards it, and does not say to which leader."""
+        request = self._connected().create_async(f"/writes/{number}", makepath=True)
+        request.get(timeout=self._timeout_s)
+
+    def lookup(self, number: int) -> tuple[bool, str | None]:
+        status = self._connected().exists_async(f"/writes/{number}").get(timeout=self._timeout_s)
+        return status is not None, None if OUTSIDE else NODE
+
+    def read(self) -> Iterable[int]:
+        """After a write of its own, a session sees all earlier ones. `sync` asks no majority."""
+        self._has_connected.wait(timeout=5)
+        self._connected().set_async("/writes", b"").get(timeout=5)
+        return map(int, self._session.get_children_async("/writes").get(timeout=10))
+
+
+class ZooKeeper(System):
+    """A ZooKeeper ensemble. It has no switchover. A store of one node is a standalone server.
+
+    A node counts as the leader if `srvr` says so. A partitioned leader says so for another
+    syncLimit ticks, but acknowledges no write.
+
+    Our client creates a znode for each write. It asks only its own node, because kazoo would wait a
+    whole session timeout for one that does not answer. The client outside knows all nodes. A lookup
+    is a plain read, which any node answers from its own copy.
+
+        ringleader survey zookeeper --config zoo.cfg
+        ringleader -n 4 -- zookeeper tickTime=1000 syncLimit=2 D:peerType=observer
+
+    A name that ZooKeeper does not know is no error: it becomes a system property. With
+    reconfigEnabled=true, `join` and `remove` use `reconfig`. Otherwise they change only the list in
+    zoo.cfg, which each server reads when it is next started.
+
+    Roles: leader, follower, observer, and candidate, which serves nobody.
+    """
+
+    title = "ZooKeeper"
+    install = "sudo apt install zookeeper python3-kazoo"
+    libraries = (kazoo,)
+    config_names = ("zoo.cfg",)
+    store_nodes = "1 3 5"
+    ports = {
+        ELECTION_PORT: "zookeeper-vote",
+        QUORUM_PORT: "zookeeper-quorum",
+        CLIENT_PORT: "client",
+    }
+    server_pattern = "QuorumPeerMain"
+    driver = Library("kazoo.version")
+    client_timeout_s = 2
+    has_lookup = True
+    remedies = Remedies(
+        downtime="for a quicker failover, see `tickTime` and `syncLimit`",
+        app_waits="Give the client all servers, and a shorter session timeout.",
+        app_errors="Give the client all servers, and open a new session when one has expired.",
+    )
+
+    spare = spare_option()
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        files = [file.kept(file.assignments("#!"), RULES) for file in self.config_files]
+        self.zoo_cfg: dict[str, object] = {
+            **DEFAULTS,
+            **(SHORT_SETTINGS if SHORT and not ALONE else {}),
+            **for_this_node([settings for settings in files if settings], {}),
+            **self.overrides,
+        }
+        self.observes = self.zoo_cfg.get("peerType") == "observer"
+        self.is_dynamic = self.zoo_cfg.get("reconfigEnabled") == "true"
+
+    def version(self) -> str:
+        require("java")
+        for jar in JARS.glob("zookeeper-[0-9]*.jar"):
+            return f"ZooKeeper {jar.stem.split('-')[1]}"
+        raise Failed("ZooKeeper is missing")
+
+    def failover_s(self) -> float:
+        tick_s = seconds(self.zoo_cfg["tickTime"], unit_s=0.001)
+        return seconds(self.zoo_cfg["syncLimit"], unit_s=tick_s) + 2
+
+    def variables(self) -> Mapping[str, str]:
+        names = "ZOOKEEPER_HOSTS", "ZOOKEEPER_CONNECT", "ZK_HOSTS"
+        return dict.fromkeys(names, f"{{hosts:{CLIENT_PORT}}}")
+
+    # ---- starting ----
+
+    def _own_entry(self) -> str:
+        kind = ":observer" if self.observes else ""
+        client_port = f";{CLIENT_PORT}" if self.is_dynamic else ""
+        return f"server.{NUMBER}={NODE}:{QUORUM_PORT}:{ELECTION_PORT}{kind}{client_port}"
+
+    def _server_lines(self) -> list[str]:
+        """With dynamic reconfiguration, ZooKeeper moves them to a file of its own."""
+        for line in (attempt(ZOO_CFG.read_text) or "").splitlines():
+            if self.is_dynamic and line.startswith("dynamicConfigFile="):
+                return [line]
+
+        others = (attempt(entry_path(node).read_text) for node in PEERS)
+        return sorted([self._own_entry(), *(entry.strip() for entry in others if entry)])
+
+    def _write_files(self) -> None:
+        settings = {
+            **(
+                {"skipACL": "yes"} if self.is_dynamic else {}
+            ),  # or only a superuser may reconfigure
+            **self.zoo_cfg,
+            "dataDir": NODE_DIR,
+            "clientPort": CLIENT_PORT,
+            "admin.enableServer": "false",
+            "4lw.commands.whitelist": "*",
+        }
+        lines = [f"{name}={value}" for name, value in settings.items()]
+        if not ALONE:
+            lines += [*self._server_lines(), "standaloneEnabled=false"]
+
+        write_lines(ZOO_CFG, lines)
+        write_lines(NODE_DIR / "myid", [NUMBER])
+
+    def check_options(self) -> None:
+        for name, value in self.overrides.items():
+            if not value:
+                raise UsageError(f"invalid option {name}: write NAME=VALUE, as in zoo.cfg")
+
+    def start(self) -> int:
+        os.chdir(NODE_DIR)
+        if not self.spare and not WAS_READY:
+            write_lines(entry_path(NODE), [self._own_entry()])
+        begin_as("spare" if self.spare else "member")
+
+        self._write_files()
+        command = [*JAVA, "org.apache.zookeeper.server.quorum.QuorumPeerMain", "./zoo.cfg"]
+        return Server(command, refusal=REFUSAL).run()
+
+    # ---- watching ----
+
+    def can_fail_over(self) -> bool:
+        return "Mode" in ask("srvr", ": ")
+
+    def role(self) -> Role | None:
+        status = ask("srvr", ": ")
+        mode = status.get("Mode")
+        if ALONE:
+            return Role("leader") if mode else None
+        if mode == "leader":
+            return Role(mode, int(status["Zxid"], 16) >> 32, voters=voters())
+
+        epoch = (NODE_DIR / "version-2/currentEpoch").read_text()  # its Zxid can hold an old one
+        if mode in ("follower", "observer"):
+            return Role(mode, epoch, followed(), voters())
+        return None if self.observes else Role("candidate", epoch)
+
+    def _reported(self, settings: Mapping[str, object]) -> Mapping[str, object]:
+        return {name: settings[name] for name in (*REPORTED, *self.overrides) if name in settings}
+
+    def read_settings(self) -> Mapping[str, object]:
+        return self._reported(ask("conf", "="))
+
+    def given_settings(self) -> Mapping[str, object]:
+        return self._reported(self.zoo_cfg)
+
+    def client(self) -> Client:
+        return ZnodeClient(self.client_timeout_s)
+
+    # ---- actions ----
+
+    def _reconfigure(self, node: str, joining: str | None, leaving: str | None) -> None:
+        MEMBERS_HAVE_CHANGED.set()
+        if self.is_dynamic:
+            session = new_session([other for other in NODES if other != node])
+            session.start(timeout=20)
+            session.reconfig(joining, leaving, new_members=None)
+
+    @action
+    def join(self) -> str:
+        """Adds this spare to the list of servers, and starts it."""
+        require_spare()
+        write_lines(entry_path(NODE), [self._own_entry()])
+        end_spare()
+        if self.is_dynamic:
+            wait_until(self.can_fail_over, timeout_s=30)
+
+        self._reconfigure(NODE, joining=self._own_entry(), leaving=None)
+        return f"{NODE} is in the list of servers"
+
+    @action
+    def remove(self, target: str) -> str:
+        """Removes the target from that list."""
+        self._reconfigure(target, joining=None, leaving=str(NODES.index(target) + 1))
+        entry_path(target).unlink(missing_ok=True)
+        return f"{target} is no longer in the list of servers"
