@@ -1,9 +1,6 @@
 # A learner is promoted, and members go and come.
-# ringleader run etcd-members.ring -n 4 -- etcd D:join=manual load-mb=1
-+0s  call load A
-+0s  call compact A
+# ringleader run etcd-members.ring -n 4 -- etcd D:spare=yes
 +0s  call defrag B
-+0s  call disarm A
 +0s  call add-learner D on A
 +0s  call join D
 +0s  expect role D learner within 20P
@@ -11,7 +8,6 @@
 +0s  expect role D follower within 20P
 +0s  call leave C
 +0s  expect role C spare within 20P
-+0s  call add C on A
 +0s  call join C
 +0s  expect role C follower within 20P
 +0s  call remove B on A

@@ -1,0 +1,78 @@
+"""The members of an etcd, which is a system of its own and also the store of others."""
+
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any, TypeVar
+
+from ringleader.errors import wait_until
+from ringleader.network import Link
+from ringleader.node import NODE, PEERS
+from ringleader.shared.http import ask_http
+
+T = TypeVar("T")
+
+CLIENT_PORT = 2379
+PEER_PORT = 2380
+
+
+def peer_url(node: str) -> str:
+    return f"http://{node}:{PEER_PORT}"
+
+
+def initial_cluster(nodes: Iterable[str]) -> str:
+    return ",".join(f"{node}={peer_url(node)}" for node in nodes)
+
+
+def member_settings(founders: Iterable[str]) -> dict[str, str]:
+    """Returns what ties an etcd to this node, except for its data-dir."""
+    return {
+        "name": NODE,
+        "initial-cluster": initial_cluster(founders),
+        "listen-peer-urls": f"http://0.0.0.0:{PEER_PORT}",
+        "listen-client-urls": f"http://0.0.0.0:{CLIENT_PORT}",
+        "initial-advertise-peer-urls": peer_url(NODE),
+        "advertise-client-urls": f"http://{NODE}:{CLIENT_PORT}",
+    }
+
+
+def as_flags(settings: Mapping[str, object]) -> list[str]:
+    return [f"--{name}={value}" for name, value in settings.items()]
+
+
+def order(host: str, path: str, timeout_s: float = 5, **body: object) -> Any:
+    """Sends an operator's request to the JSON gateway."""
+    return ask_http(host, CLIENT_PORT, f"/v3/{path}", body, timeout_s=timeout_s)
+
+
+def change_members(change: Callable[[str], T], hosts: Iterable[str]) -> T:
+    """Calls change(host) until it succeeds. etcd refuses until its members have been connected for
+    5 s, or a learner has caught up. The last try says why it fails."""
+    link = Link(str, hosts)
+
+    def at_next_host() -> T:
+        with link as host:
+            return change(host)
+
+    return wait_until(at_next_host, timeout_s=15, every_s=0.5) or at_next_host()
+
+
+def replace_etcd_member(others: Iterable[str] = PEERS) -> list[str]:
+    """Removes this node from the etcd that runs on the others, and adds it as a new member. Returns
+    the flags with which that has to be started."""
+
+    def replace(host: str) -> Any:
+        for member in order(host, "cluster/member/list", timeout_s=1)["members"]:
+            if peer_url(NODE) in member["peerURLs"]:
+                order(host, "cluster/member/remove", ID=member["ID"])
+        return order(host, "cluster/member/add", peerURLs=[peer_url(NODE)])["members"]
+
+    return joining_flags(map(node_of, change_members(replace, others)))
+
+
+def node_of(member: Mapping[str, Any]) -> str:
+    """It goes by the address, because a member that has never started has no name."""
+    return str(member["peerURLs"][0]).partition("//")[2].partition(":")[0]
+
+
+def joining_flags(nodes: Iterable[str]) -> list[str]:
+    cluster = initial_cluster(nodes)
+    return as_flags({"initial-cluster": cluster, "initial-cluster-state": "existing"})

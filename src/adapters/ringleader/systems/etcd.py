@@ -1,0 +1,464 @@
+"""etcd."""
+
+import json
+import os
+import re
+import shlex
+import shutil
+import socket
+import subprocess
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any
+
+from ringleader import Client, Failed, Library, Refused, Remedies, Role, System, UsageError, action
+from ringleader.config import ConfigFile, Reason, Rules, Tree, for_this_node, seconds, yaml
+from ringleader.errors import attempt, wait_until
+from ringleader.membership import (
+    become_spare,
+    began_as,
+    begin_as,
+    end_spare,
+    require_spare,
+    spare_option,
+    successor,
+)
+from ringleader.network import Link
+from ringleader.node import (
+    HOME,
+    NODE,
+    NODE_DIR,
+    NODES,
+    PEERS,
+    RUN_DIR,
+    SHARED_DIR,
+    SPARE,
+    Mark,
+    address_of,
+    write_lines,
+)
+from ringleader.options import parse_words, typed
+from ringleader.process import Server, has_exited, output, start_again, stop_server
+from ringleader.shared.etcd import (
+    CLIENT_PORT,
+    PEER_PORT,
+    as_flags,
+    change_members,
+    initial_cluster,
+    joining_flags,
+    member_settings,
+    node_of,
+    order,
+    peer_url,
+    replace_etcd_member,
+)
+from ringleader.shared.http import ask_http
+
+etcd3 = Library(
+    "etcd3", errors=("exceptions.Etcd3Exception", "watch.grpc.RpcError"), title="python-etcd3"
+)
+
+DATA = NODE_DIR / "data"
+JOINED = NODE_DIR / "joined"  # the flags of a member that was added later
+SNAPSHOT = SHARED_DIR / "snapshot.db"
+SNAPSHOT_VOTERS = SHARED_DIR / "snapshot-voters"
+FORCES_NEW_CLUSTER = Mark("force-new-cluster", RUN_DIR)
+
+ROLES = {"StateLeader": "leader", "StateFollower": "follower"}
+ELECTION_SETTINGS = ("heartbeat-interval", "election-timeout", "pre-vote")
+REFUSAL = r'error verifying flags, (.*)\. See|verify flags","error":"(.*)"| C \| \S+ (.*)'
+RULES = Rules(
+    replaced={
+        Reason.ADDRESS: "name listen-peer-urls listen-client-urls *advertise-*-urls",
+        Reason.PEERS: "initial-cluster initial-cluster-state",
+        Reason.PATH: "data-dir",
+        Reason.ACCESS: "enable-grpc-gateway",
+    },
+    left_out={
+        Reason.ADDRESS: "listen-* *distributed-tracing*",
+        Reason.PEERS: "discovery* force-new-cluster",
+        Reason.PATH: "wal-dir config-file",
+        Reason.CERTIFICATE: "*-transport-security *-file *cert-* *tls* cipher-suites",
+        Reason.PROCESS: "log-* debug enable-log-rotation *memory-mlock",
+        Reason.ACCESS: "host-whitelist",
+    },
+)
+
+
+def is_environment(file: ConfigFile) -> bool:
+    """Debian's file has nothing but comments."""
+    first = next((line for _, line in file.lines("#;")), "")
+    return bool(re.match(r"(export\s+)?\w+\s*=", first)) or not first
+
+
+def flags_in(words: Iterable[str]) -> dict[str, str]:
+    return {name: value or "true" for name, value in parse_words(words).items()}
+
+
+def parse_environment(file: ConfigFile) -> Tree:
+    """Returns the settings by the names of their flags."""
+    if not re.search("ETCD_|DAEMON_ARGS", file.text):
+        raise file.error("expected etcd's YAML, or lines ETCD_NAME=VALUE")
+
+    file.text = file.text.replace("\\\n", "")
+    settings: Tree = {}
+    for left, right in file.assignments("#;").items():
+        name = left.removeprefix("export").strip()
+        try:
+            value = " ".join(shlex.split(right, comments=True))
+        except ValueError:
+            raise file.error(f"the value of {name} lacks a closing quote") from None
+
+        if name in ("DAEMON_ARGS", "ETCD_OPTS"):
+            settings |= flags_in(value.split())
+        elif not name.startswith("ETCD_"):
+            file.leave_out(name, Reason.PROCESS)
+        elif value:
+            settings[name.removeprefix("ETCD_").lower().replace("_", "-")] = value
+    return settings
+
+
+def parse_yaml(file: ConfigFile) -> Tree:
+    """etcd ignores names that it does not know, and so would accept the file of any program."""
+    usual = "data-dir|listen-|initial-|advertise-|snapshot-|quota-|auto-compaction-"
+    if not re.search(rf"({usual}|{'|'.join(ELECTION_SETTINGS)})[\w-]*['\"]?\s*:", file.text):
+        raise file.error("expected etcd's YAML, or lines ETCD_NAME=VALUE")
+
+    settings = {str(name): value for name, value in file.yaml().items() if value is not None}
+    if not any(re.match(usual, name) or name in ELECTION_SETTINGS for name in settings):
+        raise file.error("etcd's settings have to be at the top level of this YAML")
+    return settings
+
+
+def kept_settings(file: ConfigFile) -> Tree:
+    settings = parse_environment(file) if is_environment(file) else parse_yaml(file)
+    if settings.get("proxy") in ("on", "readonly"):
+        raise file.error("this is the file of a proxy; give that of a member")
+    if "key=" in str(settings.get("auth-token")):
+        file.leave_out("auth-token", Reason.CERTIFICATE)
+        del settings["auth-token"]
+
+    no_secrets = ("auth-token", "initial-cluster-token")
+    tokens = {name: settings.pop(name) for name in no_secrets if name in settings}
+    return file.kept(settings, RULES) | tokens
+
+
+def environment(settings: Mapping[str, object]) -> dict[str, str]:
+    """Returns one in which etcd and its tools find only these settings."""
+    if os.uname().machine == "aarch64":  # etcd 3.4 wants to be told
+        settings = {**settings, "unsupported-arch": "arm64"}
+
+    inherited = {name: value for name, value in os.environ.items() if not name.startswith("ETCD")}
+    return inherited | {
+        f"ETCD_{name.upper().replace('-', '_')}": str(value) for name, value in settings.items()
+    }
+
+
+def raft_status() -> Any:
+    """`etcdctl endpoint status` shows no candidates, and does not answer while the disk hangs."""
+    return ask_http(NODE, CLIENT_PORT, "/debug/vars")["raft.status"]
+
+
+def members(host: str = NODE) -> dict[str, Tree]:
+    """Returns them by their nodes. It needs no leader."""
+    return {node_of(member): member for member in ask_http(host, PEER_PORT, "/members")}
+
+
+def voters_among(members: Mapping[str, Tree]) -> list[str]:
+    return [node for node in NODES if node in members and not members[node].get("isLearner")]
+
+
+def change_member(verb: str, node: str) -> None:
+    if not (member := members().get(node)):
+        raise Refused(f"{node} is no member")
+    hosts = PEERS if node == NODE else [NODE]
+    change_members(lambda host: order(host, f"cluster/member/{verb}", ID=member["id"]), hosts)
+
+
+def prepare_new_member(flags: Iterable[str]) -> None:
+    write_lines(JOINED, flags)
+    shutil.rmtree(DATA, ignore_errors=True)
+
+
+def new_cluster_token() -> str:
+    """Returns that of the latest cluster from the snapshot, unless this node has been in it."""
+    stem = f"restored-{SNAPSHOT.stat().st_mtime_ns}"
+    number = 0
+    while Mark(f"{stem}-{number + 1}") or Mark(f"{stem}-{number}-{NODE}"):
+        number += 1
+
+    Mark(f"{stem}-{number}").set()
+    Mark(f"{stem}-{number}-{NODE}").set()
+    return f"{stem}-{number}"
+
+
+class Etcd(System):
+    """Each node runs an etcd, which reserves 128 MB of disk for its log. Its default timeouts are
+    already short. Role, term and leader are those of Raft itself.
+
+    Each of our clients puts and gets keys through the node that it runs on. The one outside stays
+    with a node until a request fails.
+
+        ringleader survey etcd --config /etc/default/etcd
+        ringleader -- etcd --pre-vote=false --election-timeout=2000
+
+    --config takes etcd's YAML or a file of ETCD_* variables, one for all nodes or one for each.
+    The command line takes any flag of etcd.
+
+    Roles: leader, follower, candidate, learner, exited (as after a `wipe` or `remove`), and spare.
+    """
+
+    title = "etcd"
+    install = "sudo apt install etcd-server python3-etcd3 python3-yaml"
+    libraries = (etcd3, yaml)
+    config_names = ("etcd.conf.yml", "etcd.env")
+    store_nodes = "1+"
+    has_short_timeouts = False
+    ports = {PEER_PORT: "etcd", CLIENT_PORT: "grpc"}
+    server_pattern = "etcd --name="
+    driver = etcd3
+    has_lookup = True
+    remedies = Remedies(
+        downtime="for fewer and quicker elections, see `--pre-vote` and `--election-timeout`",
+        app_waits="Give each request a deadline, turn on gRPC's keepalive, and give the client all "
+        "endpoints. A watch should require a leader.",
+        app_errors="Give the client all endpoints, and repeat a failed request at the next one.",
+    )
+
+    spare = spare_option()
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        self.overrides = {name: value or "true" for name, value in self.overrides.items()}
+        theirs = for_this_node([kept_settings(file) for file in self.config_files], {})
+        self.theirs = {name: value for name, value in theirs.items() if name not in self.overrides}
+
+        self.has_yaml = not all(map(is_environment, self.config_files))
+        if self.has_yaml and any(map(is_environment, self.config_files)):
+            raise UsageError("etcd ignores its variables if it has a YAML file: give only that")
+
+        self._members: dict[str, Tree] = {}
+        self._voters_differ = False
+
+    def version(self) -> str:
+        text = output("etcd", "--version", env=environment({}))
+        return "etcd " + text.partition("Version:")[2].split()[0]
+
+    def failover_s(self) -> float:
+        timeout_ms = (self.theirs | self.overrides).get("election-timeout", 1000)
+        return 2 * seconds(timeout_ms, unit_s=0.001) + 1
+
+    def variables(self) -> Mapping[str, str]:
+        return {
+            "ETCD_ENDPOINTS": f"{{hosts:{CLIENT_PORT}}}",
+            "ETCDCTL_ENDPOINTS": f"{{hosts:{CLIENT_PORT}}}",
+            "ETCD_HOST": "{host}",
+            "ETCD_PORT": str(CLIENT_PORT),
+        }
+
+    # ---- starting ----
+
+    def check_options(self) -> None:
+        if self.overrides:
+            try:
+                flags = as_flags(self.overrides)
+                output("etcd", "--version", *flags, reason=" -", env=environment({}))
+            except Failed as error:
+                raise UsageError(error) from None
+
+    def _command(self) -> list[str]:
+        flags = member_settings(began_as("member")) | {"data-dir": str(DATA)} | self.overrides
+        if JOINED.exists():
+            flags |= flags_in(JOINED.read_text().split())
+        if FORCES_NEW_CLUSTER:
+            FORCES_NEW_CLUSTER.clear()
+            flags["force-new-cluster"] = "true"
+
+        if not self.has_yaml:
+            return ["etcd", *as_flags(flags)]
+
+        # With a file, etcd ignores all other flags.
+        path = RUN_DIR / "etcd.conf.yml"
+        ours = {name: typed(value) for name, value in flags.items()} | {"enable-grpc-gateway": True}
+        write_lines(path, [json.dumps(self.theirs | ours, default=str)])
+        return ["etcd", f"--name={NODE}", f"--config-file={path}"]
+
+    def start(self) -> int:
+        begin_as("spare" if self.spare else "member")
+        popen = {"cwd": NODE_DIR, "env": environment({} if self.has_yaml else self.theirs)}
+        return Server(
+            self._command, refusal=REFUSAL if self.config_files else "", popen=popen
+        ).run()
+
+    # ---- watching ----
+
+    def role(self) -> Role:
+        raft = raft_status()  # it serves nobody until it has had a leader
+        self._members = attempt(members) or self._members or members()
+        nodes = {f"{member['id']:x}": node for node, member in self._members.items()}
+        voters = voters_among(self._members)
+        self._voters_differ |= voters != NODES
+
+        is_learner = NODE in self._members and NODE not in voters
+        name = "learner" if is_learner else ROLES.get(raft["raftState"], "candidate")
+        leader = nodes.get(raft["lead"])
+        return Role(name, raft["term"], leader, voters if self._voters_differ else ())
+
+    def read_settings(self) -> Mapping[str, object]:
+        """Its timeouts cannot be asked for."""
+        metrics = ask_http(NODE, CLIENT_PORT, "/metrics", timeout_s=10)
+        quota = re.search(r"\netcd_server_quota_backend_bytes (\S+)", metrics)
+        return {"quota-backend-bytes": int(float(quota[1]))} if quota else {}
+
+    def given_settings(self) -> Mapping[str, object]:
+        usage = subprocess.run(["etcd", "-h"], capture_output=True, text=True, env=environment({}))
+        given = dict(re.findall(r"--(\S+) '(\w+)'", usage.stdout + usage.stderr)) | self.theirs
+        names = (*ELECTION_SETTINGS, *self.theirs.keys() & {"unsafe-no-fsync"})
+        return {name: given[name] for name in names if name in given} | self.overrides
+
+    def client(self) -> Client:
+        return EtcdClient(self.client_timeout_s)
+
+    # ---- actions ----
+
+    @action
+    def resign(self, target: str | None = None) -> str:
+        """`etcdctl move-leader`, by default to the voter that has most of the log"""
+        raft, known = raft_status(), members()
+        if raft["raftState"] != "StateLeader":
+            raise Refused(f"{NODE} is not the leader")
+
+        others = [node for node in voters_among(known) if node != NODE]
+        others.sort(key=lambda node: -raft["progress"][f"{known[node]['id']:x}"]["match"])
+        heir = successor(others, target)
+        order(NODE, "maintenance/transfer-leadership", timeout_s=10, targetID=known[heir]["id"])
+        return f"the leadership has moved to {heir}"
+
+    @action
+    def rejoin(self) -> str:
+        """Removes this member, which has exited, adds it again, and starts it without data."""
+        if not wait_until(has_exited, timeout_s=10):
+            raise Refused(f"etcd still runs on {NODE}")
+
+        prepare_new_member(replace_etcd_member())
+        start_again()
+        return f"{NODE} was removed and added as a new member"
+
+    @action
+    def add_learner(self, target: str) -> str:
+        """`etcdctl member add --learner`, which does not start the target"""
+        urls = [peer_url(target)]
+        change_members(
+            lambda host: order(host, "cluster/member/add", peerURLs=urls, isLearner=True), [NODE]
+        )
+        return f"{target} was added as a learner"
+
+    @action
+    def join(self) -> str:
+        """Starts this spare, after `etcdctl member add` unless it was added as a learner."""
+        require_spare()
+        known = next((found for peer in PEERS if (found := attempt(members, peer))), {})
+        is_expected = NODE in known and not known[NODE].get("name")
+
+        prepare_new_member(joining_flags(known) if is_expected else replace_etcd_member())
+        end_spare()
+        return f"{NODE} starts as a new member"
+
+    @action
+    def promote(self) -> str:
+        """`etcdctl member promote` for this learner"""
+        change_member("promote", NODE)
+        return f"{NODE} votes"
+
+    @action
+    def remove(self, target: str) -> str:
+        """`etcdctl member remove`"""
+        change_member("remove", target)
+        return f"{target} was removed"
+
+    @action
+    def leave(self) -> str:
+        """Removes this member, which is a spare then."""
+        done = self.remove(NODE)
+        become_spare()
+        return done
+
+    @action
+    def defrag(self) -> str:
+        """`etcdctl defrag`"""
+        order(NODE, "maintenance/defragment", timeout_s=30)
+        return f"{NODE} is defragmented"
+
+    @action
+    def force_new_cluster(self) -> str:
+        """Restarts this member with that flag, once, so that it is the only one."""
+        stop_server(limit_s=20)  # well within the patience of a run
+        FORCES_NEW_CLUSTER.set()
+        start_again()
+        return f"{NODE} starts as the only member"
+
+    @action
+    def snapshot(self) -> str:
+        """`etcdctl snapshot save`, to a place that no fault reaches. It needs etcd-client."""
+        voters = voters_among(members())
+        save = ("snapshot", "save", SNAPSHOT, "--command-timeout=30s")
+        output("etcdctl", *save, env=environment({}))
+        write_lines(SNAPSHOT_VOTERS, voters)
+        return "a snapshot is saved"
+
+    @action
+    def restore(self) -> str:
+        """Restarts this member from `etcdctl snapshot restore`, in a new cluster of those that
+        voted at the snapshot. Call it on each of them."""
+        if not SNAPSHOT_VOTERS.exists():
+            raise Refused("there is no snapshot: call snapshot first")
+        voters = SNAPSHOT_VOTERS.read_text().split()
+        if SPARE or NODE not in voters:
+            raise Refused(f"{NODE} is a spare, or did not vote when the snapshot was saved")
+
+        restored = DATA.with_suffix(".restored")
+        settings = {
+            "name": NODE,
+            "data-dir": restored,
+            "initial-advertise-peer-urls": peer_url(NODE),
+            "initial-cluster": initial_cluster(voters),
+            "initial-cluster-token": new_cluster_token(),
+        }
+        shutil.rmtree(restored, ignore_errors=True)
+        program = shutil.which("etcdutl") or "etcdctl"
+        output(program, "snapshot", "restore", SNAPSHOT, *as_flags(settings), env=environment({}))
+
+        stop_server()
+        prepare_new_member(joining_flags(voters))
+        restored.rename(DATA)
+        start_again()
+        return f"{NODE} starts from the snapshot"
+
+
+class EtcdClient(Client):
+    """Each number is a key, whose version counts how often it was written."""
+
+    PREFIX = "ringleader/writes/"
+    GRPC_OPTIONS = (("grpc.enable_http_proxy", 0), ("grpc.max_receive_message_length", -1))
+
+    def __init__(self, timeout_s: float) -> None:
+        self._timeout_s = timeout_s
+        self._server = Link(self._connect, HOME)
+
+    def _connect(self, host: str) -> Any:
+        """The driver does not tell a connection that was refused from one that broke later."""
+        address = address_of(host), CLIENT_PORT
+        socket.create_connection(address, self._timeout_s).close()
+        return etcd3.client(*address, timeout=self._timeout_s, grpc_options=self.GRPC_OPTIONS)
+
+    def write(self, number: int) -> None:
+        with self._server as server:
+            server.put(f"{self.PREFIX}{number}", "")
+
+    def lookup(self, number: int) -> tuple[bool, None]:
+        with self._server as server:
+            return server.get(f"{self.PREFIX}{number}")[1] is not None, None
+
+    def read(self) -> Iterator[int]:
+        with self._server as server:
+            for _, entry in server.get_prefix(self.PREFIX):
+                yield from [int(entry.key[len(self.PREFIX) :])] * entry.version
