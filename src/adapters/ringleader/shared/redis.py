@@ -3,6 +3,7 @@
 import shlex
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import PurePath
 from typing import Any
@@ -117,9 +118,10 @@ class RedisConnection:
 
     def __init__(self, server: Any) -> None:
         self._server = server
-        # Behind a proxy, only the server knows who it is.
-        client = attempt(server.client_info) or {}
-        self._address: str = client.get("laddr", "").partition(":")[0]
+        self._address = ""
+        # Behind a proxy, only the server knows who it is. A file may have renamed CLIENT.
+        with suppress(redis.ResponseError):
+            self._address = server.client_info()["laddr"].partition(":")[0]
 
     def close(self) -> None:
         self._server.connection_pool.disconnect()
@@ -249,9 +251,9 @@ class RedisServers(System):
         return self.ask(host, port, OPERATOR_TIMEOUT_S)
 
     def connect(self, host: str) -> RedisConnection:
-        server = self.ask(host, timeout_s=self.client_timeout_s)
-        server.ping()
-        return RedisConnection(server)
+        """A pool would silently connect again, and behind a proxy to another node."""
+        options = self.driver_options(self.client_timeout_s)
+        return RedisConnection(redis.Redis(host, PORT, single_connection_client=True, **options))
 
     def master_role(self) -> str:
         try:

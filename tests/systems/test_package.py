@@ -1,0 +1,139 @@
+"""Tests of the Python package that need no cluster."""
+
+import contextlib
+import io
+import os
+import pkgutil
+import re
+import socket
+import subprocess
+import sys
+import tempfile
+import threading
+import unittest
+from pathlib import Path
+from unittest import mock
+
+from ringleader import Failed, Refused, UsageError, description, stores, systems, verbs
+from ringleader.__main__ import find
+from ringleader.config import secrets_in, seconds
+from ringleader.network import Link
+from ringleader.options import parse_words
+from ringleader.shared.http import HttpError, ask_http
+
+HERE = Path(__file__).parent
+MODULES = pkgutil.iter_modules([*systems.__path__, *stores.__path__])
+SHIPPED = {module.name.replace("_", "-"): find(module.name) for module in MODULES}
+
+
+def configured(name, *words, **texts):
+    """Returns a system that has been given these options, and files with these names and texts."""
+    with tempfile.TemporaryDirectory() as folder:
+        for file, text in texts.items():
+            Path(folder, file).write_text(text)
+        paths = "\n".join(f"{folder}/{file}" for file in texts)
+        with mock.patch.dict(os.environ, CONFIG_FILES=paths):
+            return SHIPPED[name](words)
+
+
+class AllSystems(unittest.TestCase):
+    def test_each_action_is_called_by_a_play(self):
+        called = set()
+        for play in HERE.glob("plays/*.ring"):
+            text = play.read_text()
+            actions = SHIPPED[re.search(r" -- (\S+)", text)[1]].actions()
+            called |= {actions[name] for name in re.findall(r"^\S+ +call (\S+)", text, re.M)}
+
+        for name, kind in SHIPPED.items():
+            unused = {word for word, method in kind.actions().items() if method not in called}
+            self.assertLessEqual(unused, {"resign"}, name)  # `make systems` calls that for all
+
+    def test_each_has_help_and_a_subclass(self):
+        self.assertEqual(len(SHIPPED), 20)
+        for kind in SHIPPED.values():
+            self.assertIn("Options", description.help_text(kind()))
+            exec(description.subclass(kind()), {"__name__": "mine"})
+
+    def test_a_file_for_another_system_gives_no_traceback(self):
+        texts = {path.name: path.read_text() for path in HERE.glob("configs/*")}
+        texts |= {f"half of {name}": text[: len(text) // 2] for name, text in texts.items()}
+        texts |= {"empty": "", "list": "[1, 2]", "object": "{}", "quote": 'a "b\n'}
+        for name in SHIPPED:
+            for label, text in texts.items():
+                expected = contextlib.suppress(UsageError, ModuleNotFoundError)
+                with self.subTest(system=name, file=label), expected:
+                    description.head(configured(name, file=text))
+
+
+class Configuration(unittest.TestCase):
+    SENTINEL = "sentinel monitor m h 1 2\nsentinel notification-script m /bin/true\n"
+
+    def test_secrets_are_found_by_name_and_inside_values(self):
+        tree = {"a": {"password": 12}, "url": ["db://u:two@h"], "info": "host=h password='three'"}
+        self.assertEqual(secrets_in("", tree), ["12", "two", "three"])
+        self.assertEqual(secrets_in("password_encryption", "md5"), [])
+
+    def test_a_secret_on_the_command_line_is_refused(self):
+        self.assertRaises(UsageError, configured, "redis", "--requirepass", "x")
+
+    def test_a_template_is_refused_with_its_line(self):
+        with self.assertRaisesRegex(UsageError, "file:2: this is a template"):
+            configured("redis", file="# {{ note }}\nport {{ port }}\n")
+
+    def test_commands_stay_only_on_request(self):
+        self.assertEqual(configured("redis", file=self.SENTINEL).sentinel_lines(), [])
+        self.assertTrue(configured("redis", "run-commands=yes", file=self.SENTINEL).sentinel_lines())
+
+    def test_an_included_file_and_then_the_command_line_win(self):
+        system = configured("redis", "hz=3", main="hz 1\ninclude /etc/more\n", more="hz 2\ndir /x")
+        self.assertEqual(list(map(str, system.server_lines())), ["hz 1", "hz 2", "hz 3"])
+
+    def test_durations(self):
+        self.assertEqual([seconds("1m30s"), seconds(500, 0.001), seconds("soon")], [90, 0.5, 0])
+
+    def test_words(self):
+        words = ["--save", "60", "1", "--flag", "a=b=c", "--name", "some text"]
+        expected = {"save": "60 1", "flag": "", "a": "b=c", "name": "some text"}
+        self.assertEqual(parse_words(words), expected)
+
+
+class Clients(unittest.TestCase):
+    def test_only_a_refused_write_is_answered_with_no(self):
+        client = mock.Mock()
+        client.write.side_effect = [None, "B", Refused, Failed, TimeoutError]
+        streams = {"stdin": ["1"] * 5, "stdout": io.StringIO(), "stderr": io.StringIO()}
+        with mock.patch.multiple(sys, **streams):
+            verbs.answer_writes(client)
+        self.assertEqual(streams["stdout"].getvalue(), "yes\nyes B\nno\nunknown\nunknown\n")
+
+    def test_a_link_is_kept_until_it_fails(self):
+        link = Link(mock.Mock(side_effect=[OSError, "to B", "to C"]), "ABC")
+        self.assertRaises(Refused, link.__enter__)
+        with link as first:
+            pass
+        with self.assertRaises(Failed), link as second:
+            raise Failed
+        with link as third:
+            self.assertEqual([first, second, third, link.host], ["to B", "to B", "to C", "C"])
+
+    def test_a_broken_http_answer_is_a_failure(self):
+        def answer(text):
+            with server.accept()[0] as connection:
+                connection.recv(999)
+                connection.sendall(text)
+
+        cases = {b"HTTP/1.0 503 Busy\r\n\r\n": HttpError, b"HTTP/1.0 200 OK\r\n\r\n{": Failed}
+        with socket.create_server(("127.0.0.1", 0)) as server:
+            for text, error in {**cases, b"nonsense\r\n": Failed}.items():
+                threading.Thread(target=answer, args=[text]).start()
+                self.assertRaises(error, ask_http, *server.getsockname(), "/", timeout_s=60)
+
+    def test_a_line_is_written_in_one_piece(self):
+        ours, theirs = socket.socketpair(type=socket.SOCK_SEQPACKET)
+        with ours, theirs:
+            subprocess.run([sys.executable, "-Bum", "ringleader", "redis", "help"], stdout=theirs)
+            self.assertTrue(ours.recv(99_999).endswith(b"\n"))
+
+
+if __name__ == "__main__":
+    unittest.main()
