@@ -39,7 +39,7 @@ struct table_style {
 
 /* Adds a row with the medians of each group, and for several runs one with the worst values.  Of an
  * even number the median is the worse of the middle two.  A column in which nothing was measured
- * is left out.  The store of a service gets a second table.  Below them, each mark is explained
+ * is left out.  A store gets a second table.  Below them, each mark is explained
  * once. */
 void table_add(struct document *document, const struct results *results,
                const struct table_style *style);

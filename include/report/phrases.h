@@ -28,6 +28,8 @@ struct report_phrases {
     const char *prerequisites;                 /* what it takes to repeat it, or NULL */
     const char *unrepeatable;                  /* why the header is not enough, or NULL */
     struct option_given missing_option; /* what the reader must then fill in: "--store STORE" */
+
+    const char *store_definition[SUMMARY_NUMBERS]; /* needed with summary_of_store() */
 };
 
 /* Returns the phrases for a run with this header. */

@@ -30,8 +30,9 @@ void sections_add_unjudged(struct document *document, const struct unjudged *unj
 /* The four numbers with their definitions. */
 void sections_add_numbers(struct document *document, const struct summary *summary,
                           const struct trace_header *header);
-/* Likewise for the store of a service, under a heading. */
-void sections_add_store_numbers(struct document *document, const struct summary *store);
+/* Likewise for summary_of_store(), under a heading. */
+void sections_add_store_numbers(struct document *document, const struct summary *store,
+                                const struct trace_header *header);
 /* The four numbers in one line, for one of several runs. */
 void sections_add_numbers_line(struct document *document, const struct summary *summary,
                                const struct trace_header *header);

@@ -18,7 +18,7 @@ static void add_lines(struct document *document, const char *lines) {
         document_add_text(document, BLOCK_LINES, TONE_PLAIN, lines);
 }
 
-/* Adds a block with the numbers of a service's store, if there is one. */
+/* Adds a block with the numbers of the entry's store, if there is one. */
 static void add_store(struct document *document, enum block_kind kind, const struct entry *entry) {
     if (!entry->is_measured || !entry->has_store)
         return;
@@ -128,7 +128,7 @@ void entry_blocks_add_report(struct document *document, const struct results *re
         sections_add_numbers(document, &entry->summary, &record->header);
     }
     if (entry->has_store)
-        sections_add_store_numbers(document, &entry->store);
+        sections_add_store_numbers(document, &entry->store, &record->header);
     sections_add_course(document, record);
 
     document_add(document, BLOCK_HEADING, "How to repeat it");

@@ -103,6 +103,10 @@ static void put_output(FILE *out, const struct entry *entry) {
 
     if (entry->is_measured)
         text_add(&numbers, print_numbers(&entry->summary, 0).data);
+    if (entry->is_measured && entry->has_store) {
+        text_add_char(&numbers, '\n');
+        summary_describe_store(&entry->store, SUMMARY_ASCII, &numbers);
+    }
     summary_describe_busy(&entry->summary, &busy);
 
     const char *story = result_of_entry(entry) == JUNIT_PASSED ? entry->story : "";

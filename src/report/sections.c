@@ -210,24 +210,16 @@ void sections_add_numbers(struct document *document, const struct summary *summa
         sections_add_claims(document, summary, header);
 }
 
-void sections_add_store_numbers(struct document *document, const struct summary *store) {
-    static const char *const meanings[SUMMARY_NUMBERS] = {
-        "The longest time from a fault that struck the store's leader until another node led it.",
-        "The total time in which no write to the store succeeded and was kept.",
-        "The total time in which two leaders of the store both acknowledged writes.",
-        "Writes that the store acknowledged, but lacked when they were read back.",
-    };
+void sections_add_store_numbers(struct document *document, const struct summary *store,
+                                const struct trace_header *header) {
+    const struct report_phrases phrases = phrases_of(header);
 
     document_add(document, BLOCK_HEADING, "The store itself");
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
-        add_number(document, store, number, meanings[number]);
+        add_number(document, store, number, phrases.store_definition[number]);
 
     if (store->lost_writes == SUMMARY_UNMEASURED)
         document_add(document, BLOCK_PARAGRAPH, "Whether the store lost writes was not checked.");
-    if (store->counts_writes)
-        document_add(document, BLOCK_REMARK,
-                     "These writes are those of the test bench's own clients, not those of the "
-                     "service. Their loss fails the test only with --max-lost.");
 }
 
 void sections_add_numbers_line(struct document *document, const struct summary *summary,

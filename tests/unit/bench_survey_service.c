@@ -655,7 +655,8 @@ TEST(the_faults_depend_on_the_store) {
     STORY(faults, "0 => partition reset pause kill standby-partition crash shutdown\n"
                   "1 => partition reset pause kill store-kill store-pause store-wipe store-restart "
                   "standby-partition crash shutdown\n"
-                  "3 => [...] store-wipe store-partition store-failover store-restart [...]\n");
+                  "3 => [...] store-wipe store-partition store-failover store-switchover "
+                  "store-restart [...]\n");
 }
 
 static const char *told_rows(enum results_format format) {

@@ -69,14 +69,18 @@ static void put_writes(enum system_event_kind kind, uint8_t node, bool by_leader
     fold(&event);
 }
 
-/* Beside the lines of the rig: `numbers`, `claims`, `intervals` (which ends the run), `ready` and
- * `checked`.
+/* Beside the lines of the rig: `numbers`, `store`, `claims`, `intervals` (which ends the run),
+ * `ready` and `checked`.
  */
 static void play(const char *line, struct text *out) {
     line = take_time(line);
     if (text_equal(line, "numbers")) {
         const struct summary summary = summary_of(&cluster, trace.now_us);
         summary_describe(&summary, SUMMARY_ASCII | SUMMARY_WITH_LOST, out);
+    } else if (text_equal(line, "store")) {
+        struct summary store;
+        assert_true(summary_of_store(&cluster, trace.now_us, &store));
+        summary_describe_store(&store, SUMMARY_ASCII, out);
     } else if (text_equal(line, "claims")) {
         const struct summary summary = summary_of(&cluster, trace.now_us);
         text_add(out, summary_hides_claims(&summary) ? "hidden: " : "plain: ");
@@ -93,6 +97,35 @@ static void play(const char *line, struct text *out) {
     } else if (*line != '\0') {
         put_line(line);
     }
+}
+
+static void put_store_role(uint8_t node, const char *role) {
+    struct event event = blank_event(EVENT_ROLE, node);
+    text_copy(event.role_name, sizeof event.role_name, role);
+    fold(&event);
+}
+
+TEST(a_store_has_its_own_numbers_and_a_copy_does_not_join_its_sides) {
+    begin(&subject_service, true);
+    trace.header.elect.nodes = 4;
+    system_setup(&trace.header)->store_nodes = 3;
+    system_setup(&trace.header)->works[0] = 'x';
+    state_init(&cluster, &trace.header);
+
+    STORY(play, "0 ABCD starts\n");
+    put_store_role(1, "store-leader");
+    STORY(play, "0 ready\n1000 cut B C\n1000 cut B D\n3000\n");
+    put_store_role(2, "store-leader");
+    STORY(play, "5000\n");
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 1, false, 0, 5000);
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 2, false, 3000, 5000);
+    put_store_role(1, "store");
+    STORY(play, "5000 store => the store: failover 2.0 s, no downtime so far, split brain 2.0 s, "
+                "lost writes not checked\n");
+
+    put_writes(SYSTEM_EVENT_LOST, 1, false, 1000, 5000);
+    STORY(play, "5000 store => the store: failover 2.0 s, downtime 2.0 s, split brain 2.0 s, 10 of "
+                "20 acknowledged writes lost\n");
 }
 
 /* A, B and C are primaries from the start.  With four nodes, D is of this kind. */

@@ -85,8 +85,8 @@ struct summary summary_unmeasured(void);
  * last event. */
 struct summary summary_of(const struct state *state, int64_t now_us);
 
-/* Likewise for the store of a service.  Returns false, with nothing measured, if the run has no
- * store or has not started. */
+/* Likewise for the nodes with the role `store`.  Returns false, with nothing measured, if the
+ * subject does not measure them, or the run has not started. */
 bool summary_of_store(const struct state *state, int64_t now_us, struct summary *out);
 
 /* For a source: the numbers of the leaders in `availability`, which is summed up to now_us. */

@@ -71,6 +71,24 @@ static void describe_worst(const struct entry *worst, struct text *out) {
         text_add(out, "no downtime was seen");
 }
 
+/* That a service passes must not hide what its store has lost. */
+static void add_worst_of_store(const struct results *results, struct text *out) {
+    const struct entry *worst = NULL;
+    for (size_t i = 0; i < results->count; i++) {
+        const struct entry *entry = results->entry[i];
+        if (entry->has_store &&
+            entry->store.lost_writes > (worst != NULL ? worst->store.lost_writes : 0))
+            worst = entry;
+    }
+
+    if (worst == NULL)
+        return;
+
+    text_add(out, "; the store itself had ");
+    summary_describe_number(&worst->store, SUMMARY_LOST_WRITES, out);
+    text_addf(out, " in the row %s", worst->group);
+}
+
 static int conclude(const struct results *results, struct text *reason) {
     const struct entry *worst = survey_worst_entry(results);
     if (worst == NULL) {
@@ -81,6 +99,8 @@ static int conclude(const struct results *results, struct text *reason) {
     struct text remedy = text_local(ROW_BYTES);
     const char *advice = worst->advice;
     describe_worst(worst, reason);
+    if (worst->exit == EXIT_HOLDS)
+        add_worst_of_store(results, reason);
     if (worst->exit != EXIT_HOLDS && results_next_line(&advice, &remedy))
         text_addf(reason, "; %s", remedy.data);
 

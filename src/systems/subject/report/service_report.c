@@ -55,6 +55,17 @@ static void define_numbers(const char *definition[]) {
         "clients also measure the store's downtime and split brain.";
 }
 
+static void define_store_numbers(const char *definition[]) {
+    definition[SUMMARY_FAILOVER] =
+        "The longest time from a fault that struck the store's leader until another node led it.";
+    definition[SUMMARY_DOWNTIME] =
+        "The total time in which no write of the test bench's own clients succeeded and was kept.";
+    definition[SUMMARY_SPLIT_BRAIN] =
+        "The total time in which two leaders of the store both acknowledged their writes.";
+    definition[SUMMARY_LOST_WRITES] =
+        "Their acknowledged writes that were missing later. This fails only with --max-lost.";
+}
+
 static const char *precision(const struct system_setup *setup) {
     if (setup->works[0] != '\0')
         return "Work was measured, not belief: a copy works while it prints lines that match "
@@ -97,6 +108,7 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
 
     sandbox_rephrase(phrases);
     define_numbers(phrases->definition);
+    define_store_numbers(phrases->store_definition);
     explain_settings(phrases->setting);
     phrases->omits_lost_writes = true;
     phrases->precision = precision(setup);
