@@ -7,6 +7,7 @@ NEEDS_FULL := $(filter-out $(SHORT_GOALS),$(BUILDING))
 DEPS_LEVEL := $(if $(TESTING),test,$(if $(filter install,$(BUILDING)),install,$(if $(NEEDS_FULL),build,dashboard)))
 absent = $(if $(shell command -v $(1) 2>/dev/null),,$(1))
 lacking = $(if $(shell $(PKG_CONFIG) --exists $(1) 2>/dev/null && echo yes),,$(1))
+unimportable = $(if $(shell /usr/bin/python3 -c 'import importlib.util as u; exit(not u.find_spec("$(1)"))' 2>/dev/null && echo yes),,python3-$(1))
 MISSING :=
 ifneq ($(BUILDING),)
 MISSING := $(or $(strip $(call absent,$(firstword $(CC))) $(call absent,$(PKG_CONFIG))), \
@@ -14,7 +15,8 @@ MISSING := $(or $(strip $(call absent,$(firstword $(CC))) $(call absent,$(PKG_CO
 MISSING += $(if $(filter install,$(BUILDING)),$(call absent,lowdown))
 MISSING += $(if $(TESTING),$(call absent,prove) $(call absent,python3))
 MISSING += $(if $(filter test tty,$(BUILDING)),$(call absent,tmux))
-MISSING += $(if $(call absent,apt-get),,$(if $(filter test,$(BUILDING)),$(call absent,redis-server) $(call absent,etcd)))
+MISSING += $(if $(call absent,apt-get),,$(if $(filter test,$(BUILDING)),$(call absent,redis-server) $(call absent,etcd) \
+    $(call unimportable,redis) $(call unimportable,etcd3) $(call unimportable,yaml)))
 MISSING := $(strip $(MISSING))
 endif
 

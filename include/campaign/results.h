@@ -82,6 +82,7 @@ struct results {
     int64_t total[RESULTS_TOTALS_MAX];     /* none is negative */
     bool has_checked;                      /* results_add_checked() has been called */
     const char *unchecked[PROPERTY_COUNT]; /* why no run could check it, or "" */
+    const char *setup;                     /* lines; see subject_report.describe_setup */
     const char *notes;                     /* lines */
     const char *kept;                      /* lines: folders */
     const char *show;                      /* the command that shows the first kept failure */

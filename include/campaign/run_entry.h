@@ -18,6 +18,9 @@ struct entry *run_entry_add(struct results *results, const struct campaign_run *
 struct entry *run_entry_add_session(struct results *results, struct session *session,
                                     int64_t now_us, const char *name);
 
+/* Adds to results->setup, as both of these do, for a run that may get no entry. */
+void run_entry_note_setup(struct results *results, const struct campaign_run *run);
+
 /* Returns what the subject advises against the failure of a run, as a raw clause, or "". */
 const char *run_remedy(const struct campaign_run *run);
 /* Writes where and when something has failed, and what. */

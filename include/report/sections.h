@@ -58,6 +58,6 @@ void sections_add_folded_course(struct document *document, const struct run_reco
 /* A row for each setting that mattered, with its name, its value and its meaning. */
 void sections_add_setting_rows(struct document *document, const struct trace_header *header);
 /* The versions, and the settings of a run. */
-void sections_add_settings_table(struct document *document, const struct trace_header *header);
+void sections_add_settings_table(struct document *document, const struct run_record *record);
 /* The same with a heading. */
-void sections_add_settings(struct document *document, const struct trace_header *header);
+void sections_add_settings(struct document *document, const struct run_record *record);

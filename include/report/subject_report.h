@@ -35,7 +35,7 @@ struct subject_report {
     void (*add_notes)(struct document *document, const struct summary *summary,
                       const struct trace_header *header);
     /* Completes the table of settings, in place of sections_add_setting_rows(). */
-    void (*add_settings)(struct document *document, const struct trace_header *header);
+    void (*add_settings)(struct document *document, const struct run_record *record);
     /* Says what one of its own commands did, without a full stop; see report/captions.h. */
     void (*caption)(const struct command *command, const struct record_scene *scene,
                     struct text *out);
@@ -57,6 +57,9 @@ struct subject_report {
      * and is NULL if they are not wanted. */
     void (*describe_result)(const struct ended_run *run, struct text *remarks,
                             struct text *details);
+    /* Writes lines on how the run was set up.  A campaign tells each once, however many runs have
+     * it. */
+    void (*describe_setup)(const struct ended_run *run, struct text *out);
     /* Returns what to change against a violation, as a clause that lies in the header, or "". */
     const char *(*remedy)(const struct ended_run *run, enum property violated);
     /* Adds members to the run's object in JSON. */

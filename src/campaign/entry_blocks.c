@@ -53,6 +53,12 @@ void entry_blocks_add(struct document *document, const struct entry *entry,
         document_add(document, BLOCK_LINES, "to repeat: %s", entry->repeat);
 }
 
+void entry_blocks_add_setup(struct document *document, const struct results *results) {
+    struct text line = text_local(8000);
+    for (const char *at = results->setup; results_next_line(&at, &line);)
+        document_add(document, BLOCK_ITEM, "%s", line.data);
+}
+
 /* ---- with a record ---- */
 
 static void add_verdict(struct document *document, const struct entry *entry) {
@@ -102,7 +108,7 @@ void entry_blocks_add_section(struct document *document, const struct results *r
     document_add(document, BLOCK_FOLD, "How to repeat it, and the settings");
     document_add(document, BLOCK_PARAGRAPH, "%s", phrases_of(&record->header).about);
     add_repetition(document, results, entry);
-    sections_add_settings_table(document, &record->header);
+    sections_add_settings_table(document, record);
     sections_add_unjudged(document, &entry->unjudged);
     document_add(document, BLOCK_FOLD_END, "%s", "");
     document->adds_minor = false;
@@ -116,6 +122,7 @@ void entry_blocks_add_report(struct document *document, const struct results *re
         if (results->subject[0] != '\0')
             document_add(document, BLOCK_PARAGRAPH, "Under test: %s.", results->subject);
         entry_blocks_add(document, entry, FOR_REPORT);
+        entry_blocks_add_setup(document, results);
         return;
     }
 
@@ -133,6 +140,6 @@ void entry_blocks_add_report(struct document *document, const struct results *re
 
     document_add(document, BLOCK_HEADING, "How to repeat it");
     add_repetition(document, results, entry);
-    sections_add_settings(document, &record->header);
+    sections_add_settings(document, record);
     sections_add_unjudged(document, &entry->unjudged);
 }

@@ -36,7 +36,7 @@ static void *allocate(struct results *self, size_t bytes) {
 void results_init(struct results *self, const struct results_kind *kind) {
     *self = (struct results){ .kind = kind, .version = program_version, .shard = { 1, 1 } };
     self->subject = self->command = self->missing = self->reason = "";
-    self->notes = self->kept = self->show = "";
+    self->setup = self->notes = self->kept = self->show = "";
 
     for (int i = 0; i < PROPERTY_COUNT; i++)
         self->unchecked[i] = "";
@@ -181,6 +181,7 @@ static void absorb_totals(struct results *self, const struct results *shard) {
 
 void results_absorb(struct results *self, struct results *shard) {
     absorb_totals(self, shard);
+    results_add_lines(self, &self->setup, shard->setup);
     results_add_lines(self, &self->notes, shard->notes);
     results_add_lines(self, &self->kept, shard->kept);
     if (self->show[0] == '\0')

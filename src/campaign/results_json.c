@@ -68,6 +68,7 @@ static const struct saved_field head_fields[] = {
     { "played", SAVED_COUNT, ALWAYS(results, played) },
     { "unplayed", SAVED_COUNT, IF_SET(results, unplayed) },
     { "missing", SAVED_STRING, IF_SET(results, missing) },
+    { "setup", SAVED_LINES, IF_SET(results, setup) },
     { "notes", SAVED_LINES, IF_SET(results, notes) },
     { "kept", SAVED_LINES, IF_SET(results, kept) },
     { "show", SAVED_STRING, IF_SET(results, show) },

@@ -361,6 +361,17 @@ static void add_words(struct results *results, const struct campaign_run *run,
         entry->story = words_of(results, run, describe_story);
 }
 
+void run_entry_note_setup(struct results *results, const struct campaign_run *run) {
+    const struct subject_report *report = subject_report_of(run->spec.header.subject);
+    if (report->describe_setup == NULL || !run->spec.wants_account)
+        return;
+
+    const struct ended_run ended = ended_run_of(run);
+    struct text lines = text_local(WORDS_BYTES);
+    report->describe_setup(&ended, &lines);
+    results_add_lines(results, &results->setup, lines.data);
+}
+
 struct entry *run_entry_add(struct results *results, const struct campaign_run *run,
                             const char *group) {
     const struct run_result *result = &run->result;
@@ -381,6 +392,7 @@ struct entry *run_entry_add(struct results *results, const struct campaign_run *
     entry->is_measured = !is_broken_off(result);
 
     entry->reason = words_of(results, run, describe_reason);
+    run_entry_note_setup(results, run);
     results_json_add_facts(results, entry, write_facts, run);
     if (entry->is_measured) {
         add_words(results, run, entry);

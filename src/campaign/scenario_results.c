@@ -142,6 +142,7 @@ static void add_ending(const struct results *results, enum audience audience,
     const bool was_narrated = audience != FOR_QUIET && !is_series(results) && results->line != NULL;
     if (results->total[SCENARIO_REAL_RUNS] > 0 && !was_narrated)
         document_add(out, BLOCK_LINES, "under test: %s", results->subject);
+    entry_blocks_add_setup(out, results);
     if (is_single(results) && results->exit == results->entry[0]->exit)
         return;
 

@@ -14,6 +14,7 @@
 #include "runtime/io/print.h"
 #include "runtime/session/catalog.h"
 #include "runtime/session/setup.h"
+#include "core/base/error.h"
 #include "tui/reference.h"
 
 enum { TOPIC_BYTES = 200, KEY_COLUMNS = 13 };
@@ -68,8 +69,6 @@ static bool put_topic(struct manual *out, const char *word) {
         print_lines(out->out, manual_page_find(word)->bytes);
     } else if (subcommand_find(word) != NULL) {
         help_command(out, subcommand_find(word));
-    } else if (strchr(word, ' ') == NULL && catalog_find(word) != NULL) {
-        catalog_with(word)->print_help(catalog_find(word), out->out);
     } else if (text_equal(word, "keys")) {
         out->width = KEY_COLUMNS;
         reference_keys(out);
@@ -91,11 +90,19 @@ static int help_main(const struct options *options) {
         text_add(&word, options->operands[i]);
     }
 
+    const char *of_catalog = NULL;
+    struct err_info info;
+    const enum err err = catalog_help(word.data, &of_catalog, &info);
+    if (err != ERR_NONE)
+        return exit_code_report(err, &info);
+
     struct pager pager;
     bool found = true;
     pager_open(&pager);
     if (word.length == 0)
         help_contents(&pager.manual);
+    else if (of_catalog != NULL)
+        print_lines(pager.manual.out, of_catalog);
     else
         found = put_topic(&pager.manual, word.data);
 

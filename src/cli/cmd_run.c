@@ -197,13 +197,13 @@ static int end_dry_run(const struct scenario_row rows[], int count) {
         if (session->dry_run == NULL)
             continue;
 
-        struct text remark = text_local(2 * PROGRAM_BYTES);
+        struct text remark = text_local(8 * PROGRAM_BYTES);
         struct err_info info;
         const enum err err = session->dry_run(header, &remark, &unchecked, &info);
         if (err != ERR_NONE)
             return exit_code_report(err, &info);
-        if (i == 0 && remark.length > 0)
-            print(stderr, "%s\n", remark.data);
+        if (i == 0)
+            print_lines(stderr, remark.data);
     }
 
     print(stderr, "%d scenario%s can be played; nothing was run%s\n", count,

@@ -374,18 +374,19 @@ void sections_add_setting_rows(struct document *document, const struct trace_hea
     }
 }
 
-void sections_add_settings_table(struct document *document, const struct trace_header *header) {
+void sections_add_settings_table(struct document *document, const struct run_record *record) {
+    const struct trace_header *header = &record->header;
     const struct subject_report *report = subject_report_of(header->subject);
     document_add(document, BLOCK_TABLE, "Name\tValue\t~Meaning");
     document_add(document, BLOCK_ROW, "test bench\t%s", header->program);
 
     if (report->add_settings != NULL)
-        report->add_settings(document, header);
+        report->add_settings(document, record);
     else
         sections_add_setting_rows(document, header);
 }
 
-void sections_add_settings(struct document *document, const struct trace_header *header) {
+void sections_add_settings(struct document *document, const struct run_record *record) {
     document_add(document, BLOCK_HEADING, "Versions and settings");
-    sections_add_settings_table(document, header);
+    sections_add_settings_table(document, record);
 }

@@ -1,58 +1,64 @@
 #!/usr/bin/env python3
-# system: A duel
-# nodes: 2
-# client: none
-# failover: 1s
-# fencing: yes
-# actions: shoot aim wake watchdog babble
-"""Two nodes that fence when they are told to. The one that has shot last leads, and at first A."""
-import sys
+"""A system for the tests of fencing."""
 
-import ringleader_system as rl
+import socket
+import subprocess
+from pathlib import Path
 
-LEADS = rl.Mark("leads", "/run")
+from ringleader import Role, System, action
+from ringleader.errors import attempt
+from ringleader.node import NODE, PEERS, WAS_READY, fence
 
-
-def version():
-    return "Duel 1.0"
+LEADS = Path("/run/leads")
 
 
-def start():
-    sys.exit(rl.run_server(["sleep", "7000"]))
+class Duel(System):
+    """Two nodes that fence when they are told to. The one that has shot last leads, and at first A."""
+
+    title = "A duel"
+    nodes = 2
+    has_fencing = True
+
+    def version(self):
+        return "Duel 1.0"
+
+    def failover_s(self):
+        return 1
+
+    def start(self):
+        return subprocess.call(["sleep", "7000"])
+
+    def role(self):
+        if NODE == "A" and not WAS_READY:
+            LEADS.touch()
+        return Role("leader" if LEADS.exists() else "follower")
+
+    @action
+    def shoot(self):
+        before, after = fence("status", *PEERS), fence("off", *PEERS)
+        LEADS.touch()
+        return f"it was {before}, and is {after}"
+
+    @action
+    def aim(self):
+        """Asks a slow device, and goes down before that acts."""
+        device = socket.socket(socket.AF_UNIX)
+        device.connect("\0ringleader-fence")
+        device.sendall(f"off {PEERS[0]} 1000\n".encode())
+        return fence("off", NODE)
+
+    @action
+    def wake(self):
+        return fence("on", *PEERS)
+
+    @action
+    def watchdog(self):
+        return fence("reboot", NODE)
+
+    @action
+    def babble(self):
+        requests = ("off", "C"), ("off", "A B"), ("explode", "A"), ("off", "A", -1), ("\033" * 99, "A")
+        return str([attempt(lambda: fence(*request)) for request in requests])
 
 
-def state():
-    if rl.NODE == "A" and not rl.WAS_READY:
-        LEADS.set()
-    rl.report_roles(lambda: "leader" if LEADS else "follower")
-
-
-def shoot():
-    before, after = rl.fence("status", *rl.PEERS), rl.fence("off", *rl.PEERS)
-    LEADS.set()
-    return f"it was {before}, and is {after}"
-
-
-def aim():
-    """Asks a slow device, and goes down before that acts."""
-    import socket
-    device = socket.socket(socket.AF_UNIX)
-    device.connect("\0ringleader-fence")
-    device.sendall(f"off {rl.PEERS[0]} 1000\n".encode())
-    rl.fence("off", rl.NODE)
-
-
-def wake():
-    return rl.fence("on", *rl.PEERS)
-
-
-def watchdog():
-    rl.fence("reboot", rl.NODE)
-
-
-def babble():
-    requests = ("off", "C"), ("off", "A B"), ("explode", "A"), ("off", "A", -1), ("\033" * 99, "A")
-    return [rl.attempt(rl.fence, *request) for request in requests]
-
-
-rl.main(version, start, state, shoot, aim, wake, watchdog, babble)
+Duel.main()

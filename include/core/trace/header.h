@@ -12,7 +12,7 @@
 #include "core/trace/kinds.h"
 #include "core/trace/subject.h"
 
-enum { NAME_BYTES = 64, PROGRAM_BYTES = 1024, TYPES_MAX = 24, TRACE_LINE_BYTES = 8192 };
+enum { NAME_BYTES = 64, PROGRAM_BYTES = 1024, TYPES_MAX = 24, TRACE_LINE_BYTES = 16384 };
 #define LIMIT_ZERO_US 1 /* a limit that is given as 0, for 0 itself means that none is */
 #define OVERLAP_ANY_US LIMIT_ZERO_US
 #define TRACE_TIME_MAX_US (INT64_MAX / 4) /* so that adding a timer cannot overflow */

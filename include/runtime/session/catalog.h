@@ -3,8 +3,8 @@
 
 #include <stdbool.h>
 #include <stdint.h>
-#include <stdio.h>
 
+#include "core/base/error.h"
 #include "runtime/io/builtin.h"
 
 /* Another word that people know for an entry. */
@@ -22,8 +22,8 @@ struct catalog {
     uint64_t not_inherited;
     /* Our options that are refused after an entry's name, with a blank on both sides of each. */
     const char *reserved_options;
-    /* Prints `ringleader help NAME`. */
-    void (*print_help)(const struct builtin *entry, FILE *out);
+    /* See catalog_help(). */
+    enum err (*help)(const char *name, const char **out, struct err_info *info);
 };
 
 /* Returns the nth entry of all subjects, or NULL after the last. */
@@ -31,6 +31,8 @@ const struct builtin *catalog_entry(int nth);
 /* Return the entry that a command's first word names, and the catalog that has it; or NULL. */
 const struct builtin *catalog_find(const char *command);
 const struct catalog *catalog_with(const char *command);
+/* Sets *out, which is never freed, to the text for `ringleader help NAME` if a catalog has one. */
+enum err catalog_help(const char *name, const char **out, struct err_info *info);
 /* Returns the scenario of this name in any catalog, or NULL. */
 const struct builtin *catalog_scenario(const char *name);
 /* Returns the alias that is exactly this word, or NULL. */

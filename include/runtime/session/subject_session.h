@@ -49,7 +49,7 @@ struct subject_session {
     void (*complete)(struct run_draft *draft);
     /* Checks, after all else, that this machine has what the run needs. */
     void (*check_machine)(const struct run_draft *draft);
-    /* Checks for --dry-run what otherwise the start would show.  It may add a line for the user to
+    /* Checks for --dry-run what otherwise the start would show.  It may add lines for the user to
      * `remark`, and say in *unchecked what is left, such as "the roles". */
     enum err (*dry_run)(const struct trace_header *header, struct text *remark,
                         const char **unchecked, struct err_info *info);

@@ -208,6 +208,7 @@ static void add_rows(const struct results *results, enum audience audience, stru
     struct text note = text_local(ROW_BYTES);
     for (const char *at = results->notes; results_next_line(&at, &note);)
         document_add(out, BLOCK_ITEM, "%s", note.data);
+    entry_blocks_add_setup(out, results);
 }
 
 /* ---- the whole ---- */

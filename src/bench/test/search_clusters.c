@@ -294,6 +294,7 @@ static void take_seed(struct cluster_search *self, struct campaign_run *run) {
     const struct verdict *verdict = &run->result.verdict;
     results->total[TOTAL_CLUSTER_RUNS]++;
     results->total[TOTAL_FAULTS] += trial_of(run)->schedule.count;
+    run_entry_note_setup(results, run);
     if (run->result.has_started)
         results_add_checked(results, &verdict->unjudged);
 

@@ -315,6 +315,8 @@ static void describe(const struct results *results, enum audience audience, stru
                      results->reason);
     }
 
+    if (worst == NULL || audience != FOR_REPORT)
+        entry_blocks_add_setup(out, results);
     if (audience != FOR_QUIET && (worst == NULL || worst->exit == EXIT_INCONCLUSIVE))
         add_coverage(results, audience, out);
 }

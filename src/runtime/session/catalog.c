@@ -6,6 +6,7 @@
 #include "core/base/text.h"
 #include "core/trace/subject.h"
 #include "runtime/io/builtin.h"
+#include "core/base/error.h"
 #include "runtime/session/subject_session.h"
 
 /* Returns NULL after the last. */
@@ -48,6 +49,13 @@ const struct catalog *catalog_with(const char *command) {
 const struct builtin *catalog_find(const char *command) {
     const struct catalog *catalog = catalog_with(command);
     return catalog != NULL ? find_in(catalog, command) : NULL;
+}
+
+enum err catalog_help(const char *name, const char **out, struct err_info *info) {
+    enum err err = ERR_NONE;
+    for (int i = 0; err == ERR_NONE && nth_catalog(i) != NULL; i++)
+        err = nth_catalog(i)->help(name, out, info);
+    return err;
 }
 
 const struct builtin *catalog_scenario(const char *name) {

@@ -18,7 +18,6 @@
 #include "core/base/text.h"
 #include "runtime/program/process.h"
 #include "runtime/threads/sys.h"
-#include "systems/node/scoped_options.h"
 #include "systems/subject/trace/component.h"
 
 enum { HELD_MAX = 4096, COMMAND_LINE_BYTES = 8192 };
@@ -60,13 +59,7 @@ static bool read_command_line(pid_t pid, char line[static COMMAND_LINE_BYTES]) {
     if (length <= 0)
         return false;
 
-    /* The start command has all options, and a request among them may well name a component. */
     line[length] = '\0';
-    for (char *word = line; word < line + length; word += strlen(word) + 1) {
-        if (scoped_options_is_definition(word))
-            memset(word, ' ', strlen(word));
-    }
-
     for (ssize_t i = 0; i < length; i++)
         line[i] = (char)(line[i] == '\0' ? ' ' : line[i]);
     return true;

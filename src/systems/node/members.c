@@ -175,6 +175,14 @@ static bool describe_refused_start(const struct members *self, uint8_t id, struc
         return false;
 
     struct text text = text_in(info->text, sizeof info->text);
+    struct text words = text_local(sizeof info->text);
+    process_last_stderr(process, &words);
+    if (self->setup->config_paths[0] != '\0' && status < SHELL_SIGNAL && words.length > 0) {
+        text_addf(&text, "%s does not start with this configuration: %s", node_name(id),
+                  words.data);
+        return true;
+    }
+
     if (is_store)
         text_addf(&text, "the store on %s did not start: it ended with ", node_name(id));
     else

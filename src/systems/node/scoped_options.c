@@ -6,12 +6,7 @@
 
 #include "core/base/error.h"
 #include "core/base/node.h"
-#include "core/base/reader.h"
 #include "core/base/text.h"
-#include "core/trace/header.h"
-#include "systems/subject/trace/action.h"
-#include "systems/subject/trace/commands.h"
-#include "systems/subject/trace/setup.h"
 
 /* The pointers lead into the options, in this order. */
 struct word {
@@ -109,89 +104,6 @@ enum err scoped_options_check(const char *options, struct node_set nodes, struct
         if (problem != NULL)
             return err_describe(info, ERR_USAGE, "the option%.*s: %s", (int)(word.end - word.begin),
                                 word.begin, problem);
-    }
-
-    return ERR_NONE;
-}
-
-/* ---- actions that options define -------------------------------------------------------- */
-
-bool scoped_options_is_definition(const char *option) {
-    return text_starts(option, "action.") || text_starts(option, "loop.");
-}
-
-/* Is the whole of this text a name as that of an action? */
-static bool read_name(const char *text, size_t length, char name[ACTION_NAME_BYTES]) {
-    struct reader in;
-    reader_init(&in, text, length, NODES_MAX);
-    return command_read_action(&in, name) && strlen(name) == length;
-}
-
-/* Adds the word's name with this suffix to a list.  Returns what is wrong with it, or NULL. */
-static const char *note_action(const struct word *self, const char *suffix, const char *reserved,
-                               char *list) {
-    char name[ACTION_NAME_BYTES];
-    const char *stem = strchr(self->option, '.') + 1;
-    struct text whole = text_local(2 * ACTION_NAME_BYTES);
-    text_add_n(&whole, stem, strcspn(stem, "="));
-    text_add(&whole, suffix);
-
-    if (!read_name(whole.data, whole.length, name))
-        return "the name of an action is a short word in small letters";
-    if (action_is_listed(list, name) || action_is_listed(reserved, name))
-        return "that name is taken";
-
-    const size_t length = strlen(list);
-    text_format(list + length, ACTION_LIST_BYTES - length, "%s%s", length > 0 ? " " : "", name);
-    return action_is_listed(list, name) ? NULL : "there are too many actions";
-}
-
-/* Is the first word of its value one of these tools? */
-static bool uses_one_of(const struct word *self, const char *tools) {
-    const char *value = self->option + strcspn(self->option, "= ");
-    if (*value != '=')
-        return false;
-
-    struct text tool = text_local(2 * ACTION_NAME_BYTES);
-    value += strspn(value, "='\"");
-    text_add_n(&tool, value, strcspn(value, " '\"\\"));
-    return action_is_listed(tools, tool.data);
-}
-
-static bool contains(const struct word *self, const char *text) {
-    const char *found = strstr(self->option, text);
-    return found != NULL && found < self->end;
-}
-
-enum err scoped_options_define_actions(const char *options, const char *tools, const char *reserved,
-                                       struct programs *programs, struct err_info *info) {
-    for (struct word word = { .end = options }; next_word(&word);) {
-        const bool is_loop = text_starts(word.option, "loop.");
-        if (!scoped_options_is_definition(word.option))
-            continue;
-
-        const int name_length = (int)strcspn(word.option, "= ");
-        if (!uses_one_of(&word, tools))
-            return err_describe(info, ERR_USAGE,
-                                "the option %.*s: its value must begin with one of these tools: %s",
-                                name_length, word.option, tools);
-
-        const char *suffix = is_loop ? "-on" : "";
-        const char *problem =
-            word.option != word.scope
-                ? "an action is defined for all nodes, without a scope"
-                : note_action(&word, suffix, reserved, programs_setup(programs)->actions);
-        if (problem == NULL && is_loop)
-            problem = note_action(&word, "-off", reserved, programs_setup(programs)->actions);
-        if (problem == NULL && contains(&word, "{target"))
-            problem =
-                note_action(&word, suffix, reserved, programs_setup(programs)->required_target);
-        else if (problem == NULL && contains(&word, " @"))
-            problem =
-                note_action(&word, suffix, reserved, programs_setup(programs)->optional_target);
-        if (problem != NULL)
-            return err_describe(info, ERR_USAGE, "the option %.*s: %s", name_length, word.option,
-                                problem);
     }
 
     return ERR_NONE;

@@ -18,6 +18,7 @@
 #include "systems/node/state_failure.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/workload/service.h"
+#include "systems/node/settings_query.h"
 #include "systems/workload/workload.h"
 
 enum { SWITCHOVER_ATTEMPTS_MAX = 3 }; /* a system may accept a switchover, and then abort it */
@@ -40,7 +41,8 @@ void startup_init(struct startup *self, struct host *host, struct actions *actio
 }
 
 bool startup_take_line(struct startup *self, uint8_t id, const char *line) {
-    return state_failure_take_line(&self->state_failure[id], line);
+    return settings_query_take_line(&self->settings, self->host, line) ||
+           state_failure_take_line(&self->state_failure[id], line);
 }
 
 void startup_follow_leader(struct startup *self) {
@@ -111,6 +113,11 @@ static uint8_t describe_system(const struct startup *self, bool has_begun, struc
     if (self->owes_switchover && self->switchover_until_us != 0) {
         text_add(out, "the switchover that moves its first leader has not ended");
         return NODE_NONE;
+    }
+
+    if (self->settings.until_us != 0 && !self->settings.is_over) {
+        text_addf(out, "%s has not told its settings", node_name(self->settings.node));
+        return self->settings.node;
     }
 
     if (has_formed(self))
@@ -201,14 +208,24 @@ static bool awaits_switchover(struct startup *self) {
     return false;
 }
 
+/* Has it formed, told its settings, and taken writes?  The time for the settings is extra. */
+static bool system_has_started(struct startup *self) {
+    if (!has_formed(self))
+        return false;
+    if (settings_query_tick(&self->settings, self->host, self->first_leader.node))
+        return workload_has_started(self->workload);
+
+    self->limit_us = time_max(self->limit_us, self->host->sim.ring.now_us + US_PER_S);
+    return false;
+}
+
 /* Emits READY once the cluster has started: it has formed, and writes succeed.  If that has not
  * come by self->limit_us, it reports an error, once. */
 static void check_ready(struct startup *self) {
     struct ring *ring = &self->host->sim.ring;
     struct text text = text_local(EVENT_TEXT_BYTES);
     startup_follow_leader(self);
-    self->is_ready =
-        !awaits_switchover(self) && has_formed(self) && workload_has_started(self->workload);
+    self->is_ready = !awaits_switchover(self) && system_has_started(self);
     if (self->is_ready)
         ring_emit_node(ring, EVENT_READY, NODE_NONE);
     if (self->is_ready || ring->now_us < self->limit_us)
@@ -226,7 +243,7 @@ static void check_ready(struct startup *self) {
 /* Holds the store of a service to the limit, and then lets the service do what is due. */
 static enum err tick_service(struct startup *self, struct err_info *info) {
     startup_follow_leader(self);
-    if (!awaits_system(self) || (has_formed(self) && workload_has_started(self->workload))) {
+    if (!awaits_system(self) || (system_has_started(self))) {
         self->service->is_disturbed = self->limit_us == TIME_NEVER;
         const enum err err = service_tick(self->service, info);
         self->is_ready = self->service->is_ready;

@@ -15,6 +15,7 @@
 #include "systems/node/first_leader.h"
 #include "systems/node/state_failure.h"
 #include "systems/workload/service.h"
+#include "systems/node/settings_query.h"
 #include "systems/workload/workload.h"
 
 struct startup {
@@ -26,6 +27,7 @@ struct startup {
     bool is_ready;    /* EVENT_READY was emitted */
     int64_t limit_us; /* it is ready by then, or that is an error; TIME_NEVER */
     struct first_leader first_leader;
+    struct settings_query settings;
     struct state_failure state_failure[NODES_MAX];
 
     bool owes_switchover; /* the lead has yet to move away from the first member */
@@ -38,7 +40,7 @@ void startup_init(struct startup *self, struct host *host, struct actions *actio
                   const struct workload *workload, struct service *service);
 
 /* Call it with each line of a member.  Returns true if the line tells that its `state` command has
- * failed, and so needs no further handling. */
+ * failed or what its settings are, and so needs no further handling. */
 bool startup_take_line(struct startup *self, uint8_t id, const char *line);
 
 /* Notes who leads a cluster that has not started yet. */

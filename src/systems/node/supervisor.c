@@ -17,6 +17,7 @@
 #include <sys/signalfd.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 #include "core/base/error.h"
@@ -46,7 +47,8 @@ struct supervisor {
     struct supervisor_commands commands;
     struct process requests; /* only `out`, our stdin, and its buffer */
     int signals;             /* a signalfd for SIGTERM and SIGCHLD */
-    struct child service, action;
+    struct child service, action, settings;
+    FILE *settings_output;                 /* in memory; NULL unless that verb runs */
     struct child revived[COMPONENT_COUNT]; /* the verbs `manager` and `server` */
     enum component_status status[COMPONENT_COUNT];
     int64_t watch_ns; /* when these are next looked at */
@@ -161,6 +163,7 @@ static void reap(struct supervisor *self) {
     for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
         (void)note_end(&self->service, pid, status);
         (void)note_end(&self->action, pid, status);
+        (void)note_end(&self->settings, pid, status);
 
         for (enum component i = 0; i < COMPONENT_COUNT; i++) {
             struct child *verb = &self->revived[i];
@@ -251,6 +254,39 @@ static void follow_action(struct supervisor *self) {
              self->line);
     answer(words);
     forget_action(self);
+}
+
+/* ---- the verb `settings` ---------------------------------------------------------------- */
+
+static void begin_settings(struct supervisor *self) {
+    self->settings_output = fdopen(memfd_create("settings", MFD_CLOEXEC), "r");
+    if (self->settings_output == NULL)
+        give_up("make a file in memory");
+
+    self->settings =
+        spawn(self->commands.verb, "settings", NULL, -1, fileno(self->settings_output));
+}
+
+/* Passes its lines on, once it has ended. */
+static void follow_settings(struct supervisor *self) {
+    if (self->settings_output == NULL || self->settings.runs)
+        return;
+
+    char *line = NULL, last[LINE_BYTES] = "the verb `settings` has failed";
+    size_t bytes = 0;
+    rewind(self->settings_output);
+    while (getline(&line, &bytes, self->settings_output) > 0) {
+        line[strcspn(line, "\r\n")] = '\0';
+        if (self->settings.status == 0)
+            answer(text_temp("settings line %s", line));
+        else if (line[0] != '\0')
+            text_copy(last, sizeof last, line);
+    }
+
+    answer(self->settings.status == 0 ? "settings done" : text_temp("settings failed %s", last));
+    free(line);
+    fclose(self->settings_output);
+    self->settings_output = NULL;
 }
 
 /* ---- the manager and the server --------------------------------------------------------- */
@@ -358,6 +394,8 @@ static void on_request(struct supervisor *self, const char *line) {
         answer("started");
     } else if (text_starts(line, "call ")) {
         begin_action(self, line + strlen("call "));
+    } else if (text_equal(line, "settings")) {
+        begin_settings(self);
     } else if (text_equal(line, "abandon")) {
         (void)signal_child(&self->action, SIGKILL);
         forget_action(self);
@@ -455,6 +493,7 @@ void supervisor_main(struct supervisor_commands commands) {
         take_signals(&self);
         reap(&self);
         follow_action(&self);
+        follow_settings(&self);
         watch_components(&self);
     }
 

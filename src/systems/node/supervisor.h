@@ -1,11 +1,13 @@
-/* The process inside a member that runs the verbs of a file with actions, a manager, or steps that
- * run once.  Other files have none.
+/* The process inside a member that runs the verbs of a file with actions, a manager, `settings`,
+ * or steps that run once.  Other files have none.
  *
  * It takes the place of the start command as the child of the member's first process, and ends when
  * that command would.  So all that it starts shares the faults of the node's disk.  It reads these
  * requests on stdin, and answers ringleader on stdout:
  *   start            runs the start command              started
  *   call ID VERB [B] runs an action, one at a time       ended ID STATUS LAST-LINE
+ *   settings         runs that verb                      settings line LINE, for each, and then
+ *                                                        settings done, or settings failed WHY
  *   abandon          kills the action, without an answer
  *   kill PART        kills a component's processes       killed PART COUNT, or -1 without a /proc
  *   pause PART       stops them                          paused PART COUNT, likewise

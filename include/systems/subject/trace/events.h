@@ -22,6 +22,7 @@ enum system_event_kind {
     SYSTEM_EVENT_SERVER,
     SYSTEM_EVENT_FENCE,
     SYSTEM_EVENT_SEARCHED,
+    SYSTEM_EVENT_SETTING,
     SYSTEM_EVENT_WORK,
     SYSTEM_EVENT_EXIT,
     SYSTEM_EVENT_UNANSWERED,
@@ -56,7 +57,8 @@ extern const char *const fence_action_words[FENCE_ACTION_COUNT];
  *             ends at t_us.  STALE: the whole stretch so far, of which these reads are the latest
  *   ended     UNANSWERED: the wait is over
  *   own_text  EXEC: what runs, as a shell would take it.  WORK: how the line begins.  EXIT ACTION
- *             MANAGER SERVER: its last words, or the reason.  SEARCHED: the line that was found
+ *             MANAGER SERVER: its last words, or the reason.  SEARCHED: the line that was found.
+ *             SETTING: NAME=VALUE
  *   own_name  WORK: the lock, which is what the named groups have matched.  ACTION: its name
  */
 struct system_event {
@@ -84,6 +86,7 @@ struct system_event {
         uint8_t impact;           /* IMPACT: enum impact */
         uint8_t exit_status;      /* EXIT: as a shell reports it */
         uint8_t search_result;    /* SEARCHED: enum search_result */
+        uint8_t setting_source;   /* SETTING: enum setting_source */
         uint8_t action_stage;     /* ACTION: enum action_stage */
         uint8_t fence_action;     /* FENCE: enum fence_action */
         uint8_t component_change; /* MANAGER SERVER: enum component_change */

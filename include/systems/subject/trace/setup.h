@@ -9,6 +9,7 @@
 #include "core/trace/header.h"
 #include "core/trace/subject.h"
 #include "systems/subject/trace/action.h"
+#include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/component.h"
 
 enum { PATTERN_BYTES = 200, REMEDY_BYTES = 128, LOG_FOLDER_BYTES = 512 };
@@ -30,12 +31,13 @@ struct loss_limit {
 };
 
 struct system_setup {
-    char system[NAME_BYTES];           /* "Redis 7.0.15"; "" for the user's own system */
-    char title[NAME_BYTES];            /* "Redis with Sentinel"; "" for the user's own system */
-    char configuration[PROGRAM_BYTES]; /* "quorum=2 down-after-milliseconds=1000", or "" */
-    char timeouts[8];                  /* "short", or "default" for the system's defaults */
-    bool has_slow_timeouts;            /* short ones would save much time; not in a trace */
-    bool counts_impacts;               /* see impact.h */
+    char system[NAME_BYTES];          /* "Redis 7.0.15"; "" for the user's own system */
+    char title[NAME_BYTES];           /* "Redis with Sentinel"; "" for the user's own system */
+    char config_paths[PROGRAM_BYTES]; /* of --config as they were typed, one on each line */
+    struct config_changes changes;    /* to these files */
+    char timeouts[8];                 /* "short", or "default" for the system's defaults */
+    bool has_slow_timeouts;           /* short ones would save much time; not in a trace */
+    bool counts_impacts;              /* see impact.h */
 
     /* For a real system (assets/manual/systems.md), which may be the store of a service. */
     bool has_clients;        /* each member has a client that writes */
@@ -57,9 +59,9 @@ struct system_setup {
     /* Not in the trace; "" and 0 mean the system's own. */
     char store[PROGRAM_BYTES]; /* a service's: a name or a file with its options, or "none" */
     char state[PROGRAM_BYTES], client[PROGRAM_BYTES]; /* for a shell */
-    char config_paths[PROGRAM_BYTES];  /* of --config as they were typed, one on each line */
-    char outside_client[4], lookup[4]; /* "yes" or "no" */
-    int64_t failover_us;               /* how long a failover takes, P */
+    bool tells_settings;                              /* its file has the verb `settings` */
+    char outside_client[4], lookup[4];                /* "yes" or "no" */
+    int64_t failover_us;                              /* how long a failover takes, P */
     bool movable_clocks; /* the members are traced, so that `clock` works; a scenario implies it */
     /* The actions that may be given a target, and those that must. */
     char optional_target[ACTION_LIST_BYTES], required_target[ACTION_LIST_BYTES];
@@ -91,5 +93,7 @@ bool header_has_many_primaries(const struct trace_header *header);
 
 /* Can lost writes fail the run? */
 bool header_limits_losses(const struct trace_header *header);
+/* Returns "short timeouts", "default timeouts", or words that say that --config has set them. */
+const char *setup_timeouts_words(const struct system_setup *setup);
 /* "Redis 7.0.15, short timeouts"; nothing for the user's own system. */
 void header_add_system(const struct trace_header *header, struct text *out);

@@ -14,6 +14,7 @@
 #include "systems/subject/trace/packet_rules.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/writes.h"
 
 extern const struct subject_trace system_trace, service_trace;
@@ -39,6 +40,7 @@ struct system_state {
     struct writes writes;
     struct stale_reads stale;
     struct log_search log_search;
+    struct server_settings settings;
     struct last_call last_call;
     struct work work; /* only of a service */
 };

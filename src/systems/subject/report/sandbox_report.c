@@ -1,8 +1,6 @@
 /* Words the settings and the commands that real systems and services share. */
 #include "systems/subject/report/sandbox_report.h"
 
-#include <string.h>
-
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/scenario/setting.h"
@@ -18,11 +16,13 @@
 #include "systems/subject/session/settings.h"
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/setup.h"
+#include "systems/subject/report/configuration_report.h"
 #include "systems/subject/trace/state.h"
 
 void sandbox_rephrase(struct report_phrases *phrases) {
     const char **meaning = phrases->setting;
     meaning[SETTING_SEED] = NULL;
+    meaning[SETTING_CONFIG] = "The tester's own configuration files.";
     meaning[SETTING_HOP] = "The delay that the test bench added to each packet.";
     meaning[SETTING_MOVABLE_CLOCKS] = "The processes were traced, so that their clocks could jump.";
     meaning[SETTING_SWITCHOVER_FIRST] = "The first node was to hand over before the clients began.";
@@ -31,33 +31,16 @@ void sandbox_rephrase(struct report_phrases *phrases) {
     phrases->node_part = "the manager or server";
 }
 
-/* Adds a table of each NAME=VALUE that the file of a real system has stated. */
-static void add_configuration(struct document *document, const struct system_setup *setup) {
-    if (setup->configuration[0] == '\0')
-        return;
-
-    document_add(
-        document, BLOCK_PARAGRAPH,
-        "The setup gave the system these settings. Their names and units are the "
-        "system's own. All others had their defaults. An option of the tester overrides both.");
-    document_add(document, BLOCK_TABLE, "Setting of the system\tValue");
-    for (const char *rest = setup->configuration; *rest != '\0';) {
-        const int length = (int)strcspn(rest, " "), name = (int)strcspn(rest, "= ");
-        const int value = name < length ? name + 1 : length;
-        document_add(document, BLOCK_ROW, "%.*s\t%.*s", name, rest, length - value, rest + value);
-        rest += length + strspn(rest + length, " ");
-    }
-}
-
-void sandbox_add_settings(struct document *document, const struct trace_header *header,
+void sandbox_add_settings(struct document *document, const struct run_record *record,
                           const char *purpose) {
+    const struct trace_header *header = &record->header;
     const struct system_setup *setup = system_setup(header);
     if (setup->system[0] != '\0')
         document_add(document, BLOCK_ROW, "system\t%s\t%s, and its version.", setup->system,
                      purpose);
 
     sections_add_setting_rows(document, header);
-    add_configuration(document, setup);
+    configuration_add_tables(document, record);
 }
 
 /* What a command did, in words that follow the names of its nodes. */

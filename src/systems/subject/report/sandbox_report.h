@@ -16,7 +16,7 @@
 void sandbox_rephrase(struct report_phrases *phrases);
 /* Adds the version of the system, the settings of the run, and then those of the system.
  * `purpose` says what the system was there for: "The store". */
-void sandbox_add_settings(struct document *document, const struct trace_header *header,
+void sandbox_add_settings(struct document *document, const struct run_record *record,
                           const char *purpose);
 /* The caption() of both. */
 void sandbox_caption(const struct command *command, const struct record_scene *scene,

@@ -24,6 +24,7 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/report/configuration_report.h"
 #include "systems/subject/trace/work_stretches.h"
 
 #define LANE_WORKS LANE_LEADER
@@ -103,8 +104,8 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
     struct text about = text_in(phrases->about, sizeof phrases->about);
     describe_service(header, &about);
     if (setup->system[0] != '\0')
-        text_format(phrases->name, sizeof phrases->name, "%s with its lock in %s, %s timeouts",
-                    header->programs.command, setup->system, setup->timeouts);
+        text_format(phrases->name, sizeof phrases->name, "%s with its lock in %s, %s",
+                    header->programs.command, setup->system, setup_timeouts_words(setup));
 
     sandbox_rephrase(phrases);
     define_numbers(phrases->definition);
@@ -134,8 +135,8 @@ static void add_notes(struct document *document, const struct summary *summary,
     document_add(document, BLOCK_REMARK, "%s", precision(system_setup(header)));
 }
 
-static void add_settings(struct document *document, const struct trace_header *header) {
-    sandbox_add_settings(document, header, "The store");
+static void add_settings(struct document *document, const struct run_record *record) {
+    sandbox_add_settings(document, record, "The store");
 }
 
 /* ---- the timeline ---- */
@@ -217,6 +218,7 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
 /* Writes how the service was judged, what each of its locks has cost, and its worst overlap. */
 static void write_result(const struct ended_run *run, struct writer *out) {
     sandbox_write_setup(run->header, out);
+    configuration_write(run, out);
 
     const struct work *work = work_of(run);
     const struct work_overlap worst = work_cost(work, run->end_us).worst;
@@ -253,6 +255,7 @@ const struct subject_report service_report = {
     .rephrase = rephrase,
     .add_notes = add_notes,
     .add_settings = add_settings,
+    .describe_setup = configuration_describe,
     .caption = sandbox_caption,
     .lanes[LANE_WORKS] = { "leader", "█", "works", BAR_FULL },
     .lanes[LANE_STANDBY] = { "follower", "─", "does not work", BAR_LOW },

@@ -28,6 +28,7 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
+#include "systems/subject/report/configuration_report.h"
 #include "systems/subject/trace/writes.h"
 
 #define POLL_US (200 * US_PER_MS) /* between two questions for the role of a node */
@@ -98,7 +99,9 @@ static void explain_settings(const struct system_setup *setup, const char *meani
     meaning[SETTING_MAX_LOST] = "The test fails if more acknowledged writes are lost than this.";
 
     meaning[SETTING_TIMEOUTS] =
-        text_equal(setup->timeouts, "short")
+        setup->config_paths[0] != '\0'
+            ? "This holds only for those that the configuration does not set."
+        : text_equal(setup->timeouts, "short")
             ? "Long timeouts were shortened where possible, to make the test quick. With the "
               "default ones, the times and the losses can be much larger."
             : "The system ran with its default timeouts, unless an option changed them.";
@@ -115,7 +118,7 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
     phrases_describe_nodes(header, name.data, &about);
     describe_load(header, &about);
     if (setup->system[0] != '\0')
-        text_addf(&name, ", %s timeouts", setup->timeouts);
+        text_addf(&name, ", %s", setup_timeouts_words(setup));
 
     sandbox_rephrase(phrases);
     define_numbers(header, phrases);
@@ -164,8 +167,8 @@ static void add_notes(struct document *document, const struct summary *summary,
                      : "");
 }
 
-static void add_settings(struct document *document, const struct trace_header *header) {
-    sandbox_add_settings(document, header, "The software under test");
+static void add_settings(struct document *document, const struct run_record *record) {
+    sandbox_add_settings(document, record, "The software under test");
 }
 
 /* ---- the timeline ---- */
@@ -248,6 +251,7 @@ static const char *remedy(const struct ended_run *run, enum property violated) {
 
 static void write_result(const struct ended_run *run, struct writer *out) {
     sandbox_write_setup(run->header, out);
+    configuration_write(run, out);
     if (!system_setup(run->header)->has_clients)
         return;
 
@@ -267,6 +271,7 @@ const struct subject_report system_report = {
     .rephrase = rephrase,
     .add_notes = add_notes,
     .add_settings = add_settings,
+    .describe_setup = configuration_describe,
     .caption = sandbox_caption,
     .record_event = record_event,
     .describe_result = describe_result,

@@ -24,6 +24,7 @@
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
+#include "systems/subject/report/configuration_report.h"
 #include "systems/subject/trace/writes.h"
 
 /* ---- which is meant ---- */
@@ -119,11 +120,7 @@ static void complete_system(struct run_draft *draft) {
 
 static enum err dry_run(const struct trace_header *header, struct text *remark,
                         const char **unchecked, struct err_info *info) {
-    const char *configuration = system_setup(header)->configuration;
-    if (configuration[0] != '\0') {
-        text_add(remark, "the file's own settings, unless an option replaces them: ");
-        text_add(remark, configuration);
-    }
+    configuration_describe_changes(&system_setup(header)->changes, remark);
 
     bool are_checked;
     const enum err err = systems_check_options(header, &are_checked, info);

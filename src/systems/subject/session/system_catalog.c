@@ -1,12 +1,10 @@
 /* The names of the built-in real systems, and their help. */
 #include "systems/subject/session/system_catalog.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "core/scenario/setting.h"
 #include "runtime/io/builtin.h"
-#include "runtime/io/print.h"
 #include "runtime/session/catalog.h"
 #include "systems/adapters.h"
 #include "systems/subject/session/system_file.h"
@@ -35,10 +33,11 @@ static const struct catalog_alias aliases[] = {
     { .word = NULL },
 };
 
-static void print_help(const struct builtin *system, FILE *out) {
-    const char *text;
-    struct err_info info;
-    print_lines(out, system_file_text(system, "help", &text, &info) == ERR_NONE ? text : info.text);
+static enum err help(const char *name, const char **out, struct err_info *info) {
+    const struct builtin *found = builtin_row(systems, name, strlen(name));
+    if (found == NULL)
+        found = builtin_row(stores, name, strlen(name));
+    return found != NULL ? system_file_text(found, "help", out, info) : ERR_NONE;
 }
 
 const struct catalog system_catalog = {
@@ -54,5 +53,5 @@ const struct catalog system_catalog = {
     .reserved_options =
         " --max-downtime --max-lost --set --report --format --timeouts --only --keep "
         "--config --engine --seed --time ",
-    .print_help = print_help,
+    .help = help,
 };

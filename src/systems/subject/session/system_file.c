@@ -27,6 +27,7 @@
 #include "systems/subject/session/text_cache.h"
 #include "runtime/threads/buffer.h"
 #include "systems/subject/session/systems.h"
+#include "systems/subject/trace/configuration.h"
 #include "systems/system.h"
 
 #define ANSWER_NS (60 * NS_PER_S) /* the timeout of a verb that runs outside the sandboxes */
@@ -421,6 +422,20 @@ static void take_remedies(const struct system_file *file, struct system_setup *s
         text_copy(setup->remedy[i], sizeof setup->remedy[i], system_file_value(file, keys[i]).data);
 }
 
+static void take_configuration(const struct system_file *file, struct system_setup *setup) {
+    static const char *const keys[CHANGE_KINDS] = { "replaced", "left-out" };
+    setup->tells_settings = text_equal(system_file_value(file, "settings").data, "yes");
+    setup->changes = (struct config_changes){ .unlisted = 0 };
+
+    for (enum change_kind kind = 0; kind < CHANGE_KINDS; kind++) {
+        struct text change = text_local(3 * CHANGE_WORD_BYTES);
+        for (const char *at = file->head; system_file_next_value(&at, keys[kind], &change);) {
+            config_changes_add(&setup->changes, kind, change.data);
+            change = text_in(change.data, change.bytes);
+        }
+    }
+}
+
 enum err system_file_version(const struct system_file *file, struct node_set nodes,
                              struct programs *programs, struct err_info *info) {
     struct system_setup *setup = programs_setup(programs);
@@ -434,6 +449,7 @@ enum err system_file_version(const struct system_file *file, struct node_set nod
         struct text version = text_in(setup->system, sizeof setup->system);
         text_add_n(&version, line, strcspn(line, "\n"));
         text_copy(setup->title, sizeof setup->title, system_file_value(file, "system").data);
+        take_configuration(file, setup);
         if (!programs_are_service(programs))
             take_remedies(file, setup);
         return ERR_NONE;

@@ -14,6 +14,7 @@
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/work.h"
+#include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/writes.h"
 
 const char *const fence_action_words[FENCE_ACTION_COUNT] = { "off", "reboot", "on" };
@@ -186,6 +187,15 @@ const struct event_info system_events[] = {
                          WORD("result", ours.search_result, search_results, , ALWAYS),
                          FIELD("line", TEXT, event.own_text, SET)),
         .describe = log_search_describe_event,
+    },
+    [SYSTEM_EVENT_SETTING] = {
+        .name = "setting",
+        .traits = IS_ROUTINE,
+        .help = "a setting of a real system's first leader",
+        .fields = FIELDS(NODE,
+                         WORD("source", ours.setting_source, setting_source_words, , ALWAYS),
+                         FIELD("setting", TEXT, event.own_text, ALWAYS)),
+        .describe = server_settings_describe_event,
     },
     [SYSTEM_EVENT_WORK] = {
         .name = "work",

@@ -4,13 +4,17 @@
 #include "core/trace/fields.h"
 #include "core/trace/header.h"
 #include "systems/subject/trace/component.h"
+#include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/setup.h"
 
 #define RECORD struct system_setup
 const struct json_field system_setup_fields[] = {
     FIELD("system", TEXT, system, SET),
     FIELD("system_title", TEXT, title, SET),
-    FIELD("configuration", TEXT, configuration, SET),
+    FIELD("config", TEXT, config_paths, SET),
+    FIELD("config_replaced", TEXT, changes.lines[CHANGE_REPLACED], SET),
+    FIELD("config_left_out", TEXT, changes.lines[CHANGE_LEFT_OUT], SET),
+    NUMBER("config_unlisted", changes.unlisted, SET),
     FIELD("timeouts", TEXT, timeouts, SET),
     FIELD("clients", BOOL, has_clients, SET),
     FIELD("outside_client", BOOL, has_outside_client, SET),

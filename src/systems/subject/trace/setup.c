@@ -44,8 +44,15 @@ bool header_limits_losses(const struct trace_header *header) {
     return setup->has_clients && (setup->store_nodes == 0 || setup->max_lost.is_given);
 }
 
+const char *setup_timeouts_words(const struct system_setup *setup) {
+    const bool are_short = text_equal(setup->timeouts, "short");
+    if (setup->config_paths[0] == '\0')
+        return are_short ? "short timeouts" : "default timeouts";
+    return are_short ? "your configuration, otherwise short timeouts" : "your configuration";
+}
+
 void header_add_system(const struct trace_header *header, struct text *out) {
     const struct system_setup *setup = system_setup(header);
     if (setup->system[0] != '\0')
-        text_addf(out, "%s, %s timeouts", setup->system, setup->timeouts);
+        text_addf(out, "%s, %s", setup->system, setup_timeouts_words(setup));
 }

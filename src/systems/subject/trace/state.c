@@ -19,6 +19,7 @@
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/work_summary.h"
 #include "systems/subject/trace/writes.h"
+#include "systems/subject/trace/configuration.h"
 #include "core/trace/leaders.h"
 
 /* ---- folding ---- */
@@ -127,6 +128,8 @@ static void fold_system(struct state *state, const struct event *event) {
         on_command(state, &event->command);
     else if (system_event_kind(event) == SYSTEM_EVENT_SEARCHED)
         log_search_answer(&own->log_search, event);
+    else if (system_event_kind(event) == SYSTEM_EVENT_SETTING)
+        server_settings_event(&own->settings, event);
     else if (event->node < state->elect.nodes)
         on_node(state, event);
 }
