@@ -23,6 +23,8 @@ void run_entry_note_setup(struct results *results, const struct campaign_run *ru
 
 /* Returns what the subject advises against the failure of a run, as a raw clause, or "". */
 const char *run_remedy(const struct campaign_run *run);
+/* Adds the lines of subject_report.explain(). */
+void run_explain(const struct campaign_run *run, struct text *out);
 /* Writes where and when something has failed, and what. */
 void run_failure_describe(const struct run_failure *failure, const struct run_spec *spec,
                           struct text *out);

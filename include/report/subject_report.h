@@ -24,6 +24,7 @@ struct ended_run {
     const void *own_state; /* state.own at end_us; zeroes if it could not begin */
     int64_t end_us;
     int exit;
+    enum property violated; /* the one that the reason of the verdict tells of, or PROPERTY_COUNT */
 };
 
 struct subject_report {
@@ -60,6 +61,8 @@ struct subject_report {
     /* Writes lines on how the run was set up.  A campaign tells each once, however many runs have
      * it. */
     void (*describe_setup)(const struct ended_run *run, struct text *out);
+    /* Writes lines of whole sentences that belong to the verdict, wherever that is told. */
+    void (*explain)(const struct ended_run *run, struct text *out);
     /* Returns what to change against a violation, as a clause that lies in the header, or "". */
     const char *(*remedy)(const struct ended_run *run, enum property violated);
     /* Adds members to the run's object in JSON. */

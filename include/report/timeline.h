@@ -40,6 +40,8 @@ enum lane_state {
     LANE_NO_LEADER,
     LANE_SPLIT_BRAIN,
     LANE_TWO_CLAIMS,
+    LANE_SERVED,
+    LANE_UNSERVED,
     LANE_STATE_COUNT
 };
 
@@ -55,7 +57,13 @@ struct lane_look {
 };
 
 /* Lanes 0 to NODES_MAX - 1 are those of the nodes. */
-enum { TIMELINE_NETWORK = NODES_MAX, TIMELINE_DOWNTIME, TIMELINE_SPLIT_BRAIN, TIMELINE_LANES };
+enum {
+    TIMELINE_NETWORK = NODES_MAX,
+    TIMELINE_DOWNTIME,
+    TIMELINE_SPLIT_BRAIN,
+    TIMELINE_APP,
+    TIMELINE_LANES
+};
 enum { TIMELINE_STRETCHES_MAX = 4096, TIMELINE_MARKS_MAX = 2048, TIMELINE_BINS = 4096 };
 
 /* A stretch of a lane.  It lasts until the next one begins, or the timeline ends. */

@@ -165,6 +165,9 @@ static void put_summary(FILE *out, const struct summary *summary) {
               value == SUMMARY_UNMEASURED ? "null" : short_format("%" PRId64, value).data);
     }
 
+    if (summary->app.is_measured)
+        print(out, "    " SUMMARY_APP_KEY ": %" PRId64 "\n", summary->app.downtime_us);
+
     const char *busy = summary->machine_busy ? "true" : "false";
     print(out, "    machine_busy: %s\n", summary->knows_machine ? busy : "null");
 }

@@ -97,6 +97,8 @@ static const struct saved_field summary_fields[] = {
     { "downtime_us", SAVED_MEASURED, ALWAYS(summary, downtime_us) },
     { "split_brain_us", SAVED_MEASURED, ALWAYS(summary, split_brain_us) },
     { "lost_writes", SAVED_MEASURED, ALWAYS(summary, lost_writes) },
+    { SUMMARY_APP_KEY, SAVED_COUNT, IF_SET(summary, app.downtime_us) },
+    { "app_downtime_goes_on", SAVED_FLAG, IF_SET(summary, app.goes_on) },
     { "downtime_goes_on", SAVED_FLAG, IF_SET(summary, goes_on[SUMMARY_DOWNTIME]) },
     { "split_brain_goes_on", SAVED_FLAG, IF_SET(summary, goes_on[SUMMARY_SPLIT_BRAIN]) },
     { "machine_busy", SAVED_FLAG, IF_SET(summary, machine_busy) },
@@ -117,6 +119,8 @@ static const struct saved_field told_summary_fields[] = {
     { "failover_busy", SAVED_FLAG, IF_SET(summary, is_busy[SUMMARY_FAILOVER]) },
     { "downtime_busy", SAVED_FLAG, IF_SET(summary, is_busy[SUMMARY_DOWNTIME]) },
     { "split_brain_busy", SAVED_FLAG, IF_SET(summary, is_busy[SUMMARY_SPLIT_BRAIN]) },
+    { "has_app", SAVED_FLAG, IF_SET(summary, app.is_measured) },
+    { "app_downtime_busy", SAVED_FLAG, IF_SET(summary, app.is_busy) },
     { "core_wait_us", SAVED_COUNT, IF_SET(summary, core_wait_us) },
     { 0 },
 };

@@ -48,6 +48,7 @@ static struct ended_run ended_run_of(const struct campaign_run *run) {
         .own_state = result->account.own,
         .end_us = result->end_us,
         .exit = result->verdict.exit,
+        .violated = result->has_given_up ? PROPERTY_COUNT : result->property,
     };
 }
 
@@ -219,9 +220,17 @@ const char *run_remedy(const struct campaign_run *run) {
     return report->remedy(&ended, run->result.property);
 }
 
+void run_explain(const struct campaign_run *run, struct text *out) {
+    const struct subject_report *report = subject_report_of(run->spec.header.subject);
+    const struct ended_run ended = ended_run_of(run);
+    if (report->explain != NULL && run->spec.wants_account)
+        report->explain(&ended, out);
+}
+
 static void describe_advice(const struct campaign_run *run, struct text *out) {
     if (run_remedy(run)[0] != '\0')
         text_addf(out, "remedy: %s\n", run_remedy(run));
+    run_explain(run, out);
     add_line(out, verdict_caveat(&run->result.verdict));
     add_line(out, run->result.account.hint);
     add_line(out, run->result.account.idle_faults);

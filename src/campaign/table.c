@@ -12,7 +12,7 @@
 
 #define UNENDED_RANK (INT64_MAX / 2)
 
-enum { FIGURE_COLUMN = SUMMARY_NUMBERS, TABLE_COLUMNS, ROW_BYTES = 2000 };
+enum { APP_COLUMN = SUMMARY_NUMBERS, FIGURE_COLUMN, TABLE_COLUMNS, ROW_BYTES = 2000 };
 
 /* ---- groups ---- */
 
@@ -59,7 +59,7 @@ int64_t table_rank(const struct entry *entry, enum summary_number number) {
 
 struct ranked_entry {
     int64_t rank;
-    const struct summary *summary;
+    const struct entry *entry;
 };
 
 struct table_maker {
@@ -72,15 +72,24 @@ struct table_maker {
     bool has_dash, has_none, has_not_come, has_unended, has_busy, has_medians, has_gaps;
 };
 
-static const struct summary *summary_in(const struct table_maker *self, const struct entry *entry) {
-    return self->is_of_store ? &entry->store : &entry->summary;
+/* These two tell where the values of any column but FIGURE_COLUMN are. */
+static struct summary summary_in(const struct table_maker *self, const struct entry *entry,
+                                 int column) {
+    const struct summary *summary = self->is_of_store ? &entry->store : &entry->summary;
+    return column == APP_COLUMN ? summary_of_app(summary) : *summary;
+}
+
+static enum summary_number number_in(int column) {
+    return column == APP_COLUMN ? SUMMARY_DOWNTIME : (enum summary_number)column;
 }
 
 static int64_t rank_in(const struct table_maker *self, const struct entry *entry, int column) {
     if (!entry->is_measured || (self->is_of_store && !entry->has_store))
         return SUMMARY_UNMEASURED;
-    if (column != FIGURE_COLUMN)
-        return rank_of(summary_in(self, entry), (enum summary_number)column);
+    if (column != FIGURE_COLUMN) {
+        const struct summary summary = summary_in(self, entry, column);
+        return rank_of(&summary, number_in(column));
+    }
 
     return self->style->figure_cell != NULL ? entry->figure[self->style->figure]
                                             : SUMMARY_UNMEASURED;
@@ -98,8 +107,7 @@ static size_t sort_column(struct table_maker *self, const struct entry_group *gr
     for (size_t i = 0; i < group->count; i++) {
         const int64_t rank = rank_in(self, group->entry[i], column);
         if (rank != SUMMARY_UNMEASURED)
-            self->ranked[count++] =
-                (struct ranked_entry){ rank, summary_in(self, group->entry[i]) };
+            self->ranked[count++] = (struct ranked_entry){ rank, group->entry[i] };
     }
 
     qsort(self->ranked, count, sizeof *self->ranked, by_rank);
@@ -113,13 +121,13 @@ static struct short_text make_cell(struct table_maker *self, int column, size_t 
     if (column == FIGURE_COLUMN)
         return self->style->figure_cell(self->ranked[index].rank);
 
-    const enum summary_number number = (enum summary_number)column;
-    struct summary summary = *self->ranked[index].summary;
+    const enum summary_number number = number_in(column);
+    struct summary summary = summary_in(self, self->ranked[index].entry, column);
     const int64_t value = summary_value(&summary, number);
 
     /* A run that was slowed down moves the median, wherever it is ranked. */
     for (size_t i = 0; i < count && number < SUMMARY_TIMES && value > 0; i++) {
-        summary.is_busy[number] |= self->ranked[i].summary->is_busy[number];
+        summary.is_busy[number] |= summary_in(self, self->ranked[i].entry, column).is_busy[number];
         self->has_busy |= summary.is_busy[number];
     }
 
@@ -145,6 +153,7 @@ static void add_head(struct table_maker *self, const struct results *results,
         if (self->has_column[column])
             text_addf(&head, "\t>%s",
                       column == FIGURE_COLUMN ? self->style->figure_heading
+                      : column == APP_COLUMN  ? SUMMARY_APP_NAME
                                               : summary_info[column].name);
     }
 

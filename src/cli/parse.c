@@ -226,8 +226,12 @@ static enum err take_option(struct options *self, const struct option_row *row, 
     if (row->type == TAKES_SETTING) {
         if (settings_set(&self->settings, (enum setting)row->min, text, &error))
             return ERR_NONE;
-        return err_describe(info, ERR_USAGE, "%s%s: %s", option_row_prefix(row), row->name,
-                            error.message);
+
+        const bool is_alone =
+            row->min == SETTING_NODES && text_equal(text, "1") && self->program != NULL;
+        return err_describe(info, ERR_USAGE, "%s%s: %s%s", option_row_prefix(row), row->name,
+                            error.message,
+                            is_alone ? "; a single application is given with --app" : "");
     }
 
     /* All values of this type go to one list, whatever the option's name. */

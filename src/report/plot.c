@@ -37,6 +37,8 @@ static const struct lane_look usual_looks[LANE_STATE_COUNT] = {
     [LANE_NO_LEADER] = { "downtime", "░", "some node misses a leader", BAR_FULL },
     [LANE_SPLIT_BRAIN] = { "split", "#", "split brain", BAR_FULL },
     [LANE_TWO_CLAIMS] = { "split", "#", "two nodes claim the lead", BAR_FULL },
+    [LANE_SERVED] = { "writes", "━", "application served", BAR_LOW },
+    [LANE_UNSERVED] = { "downtime", "░", "application not served", BAR_FULL },
 };
 
 static const struct trace_header *header_of(const struct plot *self) {
@@ -100,8 +102,8 @@ const struct lane_look *plot_look(const struct plot *self, enum lane_state state
 }
 
 const char *plot_lane_name(const struct plot *self, int lane) {
-    static const char *const others[] = { "network", "downtime", "split brain" };
-    static const char *const of_logs[] = { "network", "no leader", "two claims" };
+    static const char *const others[] = { "network", "downtime", "split brain", "application" };
+    static const char *const of_logs[] = { "network", "no leader", "two claims", "" };
     if (lane < NODES_MAX)
         return self->names.of[lane];
     return (has_wall_clock(self) ? of_logs : others)[lane - NODES_MAX];

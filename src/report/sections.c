@@ -154,7 +154,7 @@ void sections_add_busy(struct document *document, enum block_kind kind,
 
 /* One number, with a sentence that defines it. */
 static void add_number(struct document *document, const struct summary *summary,
-                       enum summary_number number, const char *meaning) {
+                       enum summary_number number, const char *title, const char *meaning) {
     struct text value = text_local(100);
     const struct short_text cell = summary_cell(summary, number);
     const bool is_damage = number >= SUMMARY_SPLIT_BRAIN && is_above_zero(summary, number);
@@ -191,8 +191,7 @@ static void add_number(struct document *document, const struct summary *summary,
         tone = TONE_OPEN;
     }
 
-    document_add_toned(document, BLOCK_NUMBER, tone, "%s\t%s\t%s", number_title(number), value.data,
-                       meaning);
+    document_add_toned(document, BLOCK_NUMBER, tone, "%s\t%s\t%s", title, value.data, meaning);
 }
 
 void sections_add_numbers(struct document *document, const struct summary *summary,
@@ -201,7 +200,12 @@ void sections_add_numbers(struct document *document, const struct summary *summa
     const struct report_phrases phrases = phrases_of(header);
     const enum summary_number end = phrases.omits_lost_writes ? SUMMARY_TIMES : SUMMARY_NUMBERS;
     for (enum summary_number number = 0; number < end; number++)
-        add_number(document, summary, number, phrases.definition[number]);
+        add_number(document, summary, number, number_title(number), phrases.definition[number]);
+
+    const struct summary of_app = summary_of_app(summary);
+    if (summary->app.is_measured)
+        add_number(document, &of_app, SUMMARY_DOWNTIME, "App downtime",
+                   "The total time in which the application was not served.");
 
     sections_add_busy(document, BLOCK_PARAGRAPH, summary);
     if (report->add_notes != NULL)
@@ -216,7 +220,7 @@ void sections_add_store_numbers(struct document *document, const struct summary 
 
     document_add(document, BLOCK_HEADING, "The store itself");
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
-        add_number(document, store, number, phrases.store_definition[number]);
+        add_number(document, store, number, number_title(number), phrases.store_definition[number]);
 
     if (store->lost_writes == SUMMARY_UNMEASURED)
         document_add(document, BLOCK_PARAGRAPH, "Whether the store lost writes was not checked.");

@@ -34,6 +34,7 @@
 #include "runtime/threads/cluster.h"
 #include "runtime/threads/sys.h"
 #include "systems/network/network.h"
+#include "systems/network/outside.h"
 #include "systems/node/actions.h"
 #include "systems/node/config.h"
 #include "systems/node/fencing.h"
@@ -48,6 +49,7 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
+#include "systems/workload/application.h"
 #include "systems/workload/clients.h"
 #include "systems/workload/service.h"
 #include "systems/workload/workload.h"
@@ -73,10 +75,10 @@ struct system {
     bool is_service; /* otherwise `service` is all zero */
     struct service service;
 
-    bool has_input[CLIENTS_MAX]; /* there may be frames or lines of a member or of CLIENT_OUTSIDE */
-    bool names_leaders;          /* the state command has named a leader at least once */
-    int64_t tick_us;             /* the next */
-    int64_t paused_ns;           /* since; 0: time passes */
+    bool has_input[SANDBOXES_MAX]; /* there may be frames or lines of it */
+    bool names_leaders;            /* the state command has named a leader at least once */
+    int64_t tick_us;               /* the next */
+    int64_t paused_ns;             /* since; 0: time passes */
     int64_t zero_us; /* the time of day at cluster time 0, by the last note; 0: none yet */
 };
 
@@ -203,27 +205,36 @@ static bool receive(struct system *self, uint8_t id) {
     return false;
 }
 
-/* Takes the frames and lines of the outside client.  Returns true if there may be more. */
-static bool receive_outside(struct system *self) {
-    struct process *process = &self->members.outside;
+/* Does the sandbox CLIENT_OUTSIDE or OUTSIDE_APP run? */
+static bool runs_outside(const struct system *self, uint8_t id) {
+    return id == OUTSIDE_APP ? self->startup.application.stage == APPLICATION_RUNS
+                             : self->setup->has_outside_client;
+}
+
+/* Takes the frames and lines of such a sandbox.  Returns true if there may be more. */
+static bool receive_outside(struct system *self, uint8_t id) {
+    struct process *process = members_process(&self->members, id);
+    const char *name = id == OUTSIDE_APP ? "application's sandbox" : "outside client";
     bool has_frames = true;
     for (int i = 0; i < FRAMES_AT_ONCE && has_frames; i++)
-        has_frames = network_forward_outside(&self->network);
+        has_frames = network_forward_outside(&self->network, id);
 
-    while (has_event_space(self)) {
+    for (int i = 0; i < LINES_AT_ONCE && has_event_space(self); i++) {
         struct text text = text_local(300);
         struct err_info info;
         const char *line;
         size_t length;
         const enum process_read got = process_read_line(process, &line, &length);
         if (got == PROCESS_ENDED)
-            break_off(self, err_describe(&info, ERR_UNSUPPORTED, "the outside client has ended"),
-                      &info);
+            break_off(self, err_describe(&info, ERR_UNSUPPORTED, "the %s has ended", name), &info);
         if (got != PROCESS_LINE)
             return has_frames;
 
         text_add_n(&text, line, length);
-        (void)workload_take_client_line(&self->workload, CLIENT_OUTSIDE, text.data);
+        if (id == OUTSIDE_APP)
+            application_take_line(&self->startup.application, text.data, self->startup.is_ready);
+        else
+            (void)workload_take_client_line(&self->workload, CLIENT_OUTSIDE, text.data);
     }
 
     return true;
@@ -302,14 +313,17 @@ static void tick(struct system *self) {
             log_scanner_trimmed(&self->logs, id);
     }
 
-    if (!self->setup->has_outside_client)
-        return;
-
-    if (writes)
+    if (writes && self->setup->has_outside_client)
         workload_drive_client(&self->workload, CLIENT_OUTSIDE, self->startup.is_ready);
-    self->has_input[CLIENT_OUTSIDE] |= self->members.outside.out < 0;
-    if (ends_second)
-        process_trim_log(&self->members.outside);
+
+    for (uint8_t id = CLIENT_OUTSIDE; id < SANDBOXES_MAX; id++) {
+        if (!runs_outside(self, id))
+            continue;
+
+        self->has_input[id] |= members_process(&self->members, id)->out < 0;
+        if (ends_second)
+            process_trim_log(members_process(&self->members, id));
+    }
 }
 
 /* ---- the thread ---- */
@@ -323,7 +337,15 @@ static void freeze(struct ring *ring) {
     if (paused && self->paused_ns == 0)
         self->paused_ns = sys_real_ns();
 
-    members_freeze(&self->members, paused);
+    for (uint8_t id = 0; id < self->nodes; id++) {
+        if (ring->node[id].alive)
+            members_freeze(&self->members, id, paused || ring->node[id].paused);
+    }
+
+    for (uint8_t id = CLIENT_OUTSIDE; id < SANDBOXES_MAX; id++) {
+        if (runs_outside(self, id))
+            members_freeze(&self->members, id, paused);
+    }
 }
 
 /* Does all that is due: the tick, frames that arrive, and what the members have sent.  Returns
@@ -362,12 +384,14 @@ static int64_t work(struct system *self) {
         cluster->broken |= self->host.node[id].process.no_memory;
     }
 
-    if (fencing_is_due(&self->fencing))
+    if (fencing_is_due(&self->fencing) || self->startup.application.stage == APPLICATION_WANTED)
         cluster_call_owner(cluster);
 
-    if (self->has_input[CLIENT_OUTSIDE])
-        self->has_input[CLIENT_OUTSIDE] = receive_outside(self);
-    more |= self->has_input[CLIENT_OUTSIDE];
+    for (uint8_t id = CLIENT_OUTSIDE; id < SANDBOXES_MAX; id++) {
+        if (self->has_input[id])
+            self->has_input[id] = receive_outside(self, id);
+        more |= self->has_input[id];
+    }
 
     while (self->is_service && has_event_space(self) && service_emit_line(&self->service))
         continue;
@@ -392,7 +416,8 @@ static int64_t run(struct task *task) {
     for (int i = 0; i < 2 * self->nodes; i++)
         self->has_input[i / 2] |= task->fds[1 + i].revents != 0;
     const struct pollfd *of_outside = &task->fds[1 + 2 * self->nodes];
-    self->has_input[CLIENT_OUTSIDE] |= of_outside[0].revents != 0 || of_outside[1].revents != 0;
+    for (int i = 0; i < 2 * (SANDBOXES_MAX - CLIENT_OUTSIDE); i++)
+        self->has_input[CLIENT_OUTSIDE + i / 2] |= of_outside[i].revents != 0;
     const int64_t wait_ns = work(self);
 
     for (uint8_t id = 0; id < self->nodes; id++) {
@@ -404,9 +429,12 @@ static int64_t run(struct task *task) {
         task_watch(task, watched ? self->host.node[id].process.out : -1, POLLIN);
     }
 
-    task_watch(task, self->base.pacer.paused ? -1 : network_socket(&self->network, CLIENT_OUTSIDE),
-               POLLIN);
-    task_watch(task, self->base.pacer.paused ? -1 : self->members.outside.out, POLLIN);
+    for (uint8_t id = CLIENT_OUTSIDE; id < SANDBOXES_MAX; id++) {
+        const bool watched = runs_outside(self, id) && !self->base.pacer.paused;
+        task_watch(task, watched ? network_socket(&self->network, id) : -1, POLLIN);
+        task_watch(task, watched ? members_process(&self->members, id)->out : -1, POLLIN);
+    }
+
     task_watch(task, self->base.pacer.paused ? -1 : self->members.exec_pipe[0], POLLIN);
     return wait_ns;
 }
@@ -523,6 +551,38 @@ static void switch_power(struct ring *ring) {
     if (self->startup.is_ready)
         workload_want_read(&self->workload);
     cluster_end_step(&self->base);
+}
+
+/* Starts the sandbox of the application, if that is due.  It is called without the lock. */
+static void start_application(struct system *self) {
+    struct application *application = &self->startup.application;
+    struct ring *ring = self->base.ring;
+    if (!cluster_begin_step(&self->base))
+        return;
+
+    const bool is_due = application->stage == APPLICATION_WANTED;
+    self->members.app_entry = application->entry;
+    cluster_end_step(&self->base);
+    if (!is_due)
+        return;
+
+    int packets = -1;
+    ring->err = members_start(&self->members, OUTSIDE_APP, &packets, &ring->info);
+    if (ring->err != ERR_NONE || !cluster_begin_step(&self->base)) {
+        sys_close(&packets);
+        return;
+    }
+
+    network_attach(&self->network, OUTSIDE_APP, packets);
+    application->stage = APPLICATION_RUNS;
+    cluster_end_step(&self->base);
+}
+
+/* Does what the cluster's thread has asked its owner for. */
+static void serve_nodes(struct ring *ring) {
+    start_application(system_of(ring));
+    if (ring->err == ERR_NONE)
+        switch_power(ring);
 }
 
 /* Kills the processes of the nodes in `who`, and then sends the frames with which their kernels
@@ -719,7 +779,7 @@ static struct system *new_system(const struct trace_header *header,
         .links_changed = follow_links,
         .begin = begin,
         .change_lives = change_lives,
-        .serve_nodes = switch_power,
+        .serve_nodes = serve_nodes,
         .freeze = freeze,
         .own_clocks = own_clocks,
         .describe_delay = describe_delay,

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "campaign/results.h"
+#include "core/trace/summary.h"
 
 /* Each may be SUMMARY_UNMEASURED. */
 enum survey_figure {
@@ -16,6 +17,9 @@ enum survey_total {
     SURVEY_NODES,
     SURVEY_FAULT_US, /* 0: each fault has a length of its own */
 };
+
+/* As SURVEY_FAILED_BY, the downtime is always the application's. */
+#define SURVEY_BY_APP SUMMARY_DOWNTIME
 
 extern const struct results_kind survey_results;
 

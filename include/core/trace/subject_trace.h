@@ -9,6 +9,7 @@
 #include "core/trace/failovers.h"
 #include "core/trace/header.h"
 #include "core/trace/state.h"
+#include "core/trace/summary.h"
 
 struct subject_trace {
     /* Its own faults and events.  Each table ends with a row of zeroes; subjects may share one. */
@@ -33,6 +34,8 @@ struct subject_trace {
     void (*measure)(const struct state *state, int64_t now_us, struct availability *out);
     /* Returns what the four numbers of this run are measured by, or NULL for the roles. */
     const struct summary_source *(*summary_source)(const struct state *state);
+    /* Returns what it has measured of the user's application. */
+    struct app_summary (*measure_app)(const struct state *state);
     /* state_reflects() for one of its own commands. */
     bool (*reflects)(const struct state *state, const struct command *command);
     /* What one of its own commands, which has been folded, has done to this leader. */

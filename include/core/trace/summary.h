@@ -48,6 +48,19 @@ enum leadership {
     LEADERSHIP_SHARED,  /* "no failover": many lead, so none has to take over, and some are left */
 };
 
+/* The downtime of an application that uses the cluster.  It is all zero without one. */
+#define SUMMARY_APP_NAME "app downtime"
+#define SUMMARY_APP_KEY "app_downtime_us"
+struct app_summary {
+    bool is_measured;
+    bool goes_on, is_busy; /* as in struct summary */
+    int64_t downtime_us;   /* the total */
+
+    /* Its worst outage, and the cluster's at that time. */
+    int64_t worst_us, cluster_down_us;
+    int64_t missed_limit_us; /* it was not back although the cluster served so long; else 0 */
+};
+
 struct summary {
     /* Each of these four may be SUMMARY_UNMEASURED. */
     int64_t failover_us;    /* see `longest` in struct failovers */
@@ -68,6 +81,8 @@ struct summary {
     struct node_set split_nodes; /* the nodes of a split brain */
     bool is_split_timeless;      /* S2 is violated or two led for an instant, yet the time is 0 */
     bool goes_on[SUMMARY_TIMES]; /* an outage or a split brain has not ended; its time may be 0 */
+
+    struct app_summary app;
 
     /* A busy machine.  Log files do not tell of one. */
     bool knows_machine;
@@ -97,6 +112,9 @@ struct summary summary_by(const struct summary_source *source, const struct stat
 struct node_set summary_split_brain_at(const struct state *state, int64_t now_us);
 /* Returns one of the four: microseconds, a count of writes, or SUMMARY_UNMEASURED. */
 int64_t summary_value(const struct summary *self, enum summary_number number);
+
+/* Returns a summary that has only a downtime, the application's, to be shown like any other. */
+struct summary summary_of_app(const struct summary *self);
 
 /* Is there no failover time because the leader has stayed, or because primaries are left? */
 bool summary_needed_no_failover(const struct summary *self);

@@ -24,7 +24,7 @@ void print_quoted(FILE *out, const char *string);
 
 /* A piece of a line, returned by value as struct short_text is. */
 struct line_text {
-    char data[200];
+    char data[300];
 };
 
 /* Returns the end of an error message that suggests the nearest of the words, or "" if none is

@@ -31,7 +31,7 @@ struct task {
     pthread_t thread;
     int wake[2]; /* a pipe: see task_wake() */
     unsigned fd_count;
-    struct pollfd fds[4 + 2 * NODES_MAX]; /* [0] is the wake pipe; revents last into work() */
+    struct pollfd fds[6 + 2 * NODES_MAX]; /* [0] is the wake pipe; revents last into work() */
 };
 
 /* A step that could go on and on should end after about so many events. */

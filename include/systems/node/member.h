@@ -38,12 +38,18 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
 
 /* A copy of a service that has ended starts again after this. */
 #define MEMBER_RESTART_US US_PER_S
-/* Environment variables for the first process: the numbers of all nodes and of those of a store,
- * "4 1"; and for a copy of a service its patterns by enum work_kind, and how to reach the store. */
+/* Environment variables for the first process: the number of all nodes; and for a copy of a service
+ * its patterns by enum work_kind, and how to reach the store. */
 #define MEMBER_NODES_VARIABLE "RINGLEADER_NODES"
 extern const char *const member_pattern_variables[WORK_ENDS + 1];
 #define MEMBER_STORE_PORTS_VARIABLE "RINGLEADER_STORE_PORTS"
 #define MEMBER_STORE_NAME_VARIABLE "RINGLEADER_STORE_NAME"
+/* The name of the node to which those ports and that host name lead. */
+#define MEMBER_ENTRY_VARIABLE "RINGLEADER_ENTRY"
+/* If this one is set, the member may be that node. */
+#define MEMBER_REACHED_VARIABLE "RINGLEADER_REACHED"
+/* For an application: the command of --request. */
+#define MEMBER_REQUEST_VARIABLE "RINGLEADER_REQUEST"
 /* If this one is set, the member's commands run as user 0. */
 #define MEMBER_ROOT_VARIABLE "RINGLEADER_ROOT"
 /* What is the user's own: some of member_job_variables, or the word for a copy of a service. */

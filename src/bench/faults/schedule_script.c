@@ -95,6 +95,8 @@ static void put_checks(struct script_writer *self) {
     put_recovery(self, TENTHS_PER_P);
     put(self, 0, "wait ready");
     put_recovery(self, 0);
+    if (system_setup(self->header)->has_app)
+        put(self, 0, "wait app settled");
 
     /* The monitor judges what is lost.  After a mere `read`, the next fault would not wait for it.
      */

@@ -85,8 +85,9 @@ static void plan_run(struct survey *self, const struct fault_form *fault,
                                        .failover_us = request->failover_us,
                                        .patience_us = request->patience_us,
                                        .max_downtime_us = request->spec.header.max_downtime_us };
-    survey_row_begin(run->own,
-                     (struct survey_plan){ fault, times, .only_learns = fault == self->teacher });
+    survey_row_begin(
+        run->own, (struct survey_plan){ fault, times, .only_learns = fault == self->teacher,
+                                        .has_app = system_setup(&request->spec.header)->has_app });
 
     struct text name = text_in(run->name, sizeof run->name);
     text_add(&name, fault->name);

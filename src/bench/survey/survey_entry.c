@@ -116,6 +116,8 @@ static void tell_system(const struct campaign_run *run, struct entry *entry, str
         entry->figure[SURVEY_FAILED_BY] = SUMMARY_LOST_WRITES;
     if (violated == PROPERTY_S2 && entry->summary.split_brain_us > 0)
         entry->figure[SURVEY_FAILED_BY] = SUMMARY_SPLIT_BRAIN;
+    if (violated == PROPERTY_A1)
+        entry->figure[SURVEY_FAILED_BY] = SURVEY_BY_APP;
 
     /* The run's own reason names a line of a scenario that the user has never seen. */
     if (result->cause == CAUSE_EXPECTATION) {
@@ -129,6 +131,7 @@ static void tell_system(const struct campaign_run *run, struct entry *entry, str
         text_add_char(&words->remarks, '\n');
     }
 
+    run_explain(run, violated == PROPERTY_A1 ? &words->remedies : &words->remarks);
     describe_hidden(run, &words->remarks);
     text_addf(&words->remedies, "%s\n", run_remedy(run));
 }

@@ -28,6 +28,10 @@ static bool is_worse(const struct entry *entry, const struct entry *other) {
         return number > other->figure[SURVEY_FAILED_BY];
     if (number == SUMMARY_LOST_WRITES)
         return entry->summary.lost_writes > other->summary.lost_writes;
+    if (number == SURVEY_BY_APP ||
+        (entry->exit == EXIT_HOLDS &&
+         entry->summary.app.downtime_us != other->summary.app.downtime_us))
+        return entry->summary.app.downtime_us > other->summary.app.downtime_us;
 
     const bool goes_by_split =
         entry->exit == EXIT_VIOLATED &&
@@ -60,6 +64,11 @@ static void describe_worst(const struct entry *worst, struct text *out) {
     else if (worst->figure[SURVEY_FAILED_BY] == SUMMARY_SPLIT_BRAIN)
         text_addf(out, "%s caused %s of split brain", fault,
                   summary_cell(summary, SUMMARY_SPLIT_BRAIN).data);
+    else if (worst->figure[SURVEY_FAILED_BY] == SURVEY_BY_APP ||
+             (worst->exit == EXIT_HOLDS && summary->app.downtime_us > 0))
+        text_addf(out, "%s caused the longest downtime of your application, %s%s", fault,
+                  summary->app.goes_on ? "at least " : "",
+                  summary_time(summary->app.downtime_us).data);
     else if (worst->cause == CAUSE_NOT_STARTED || worst->exit == EXIT_USAGE)
         text_add(out, worst->reason);
     else if (worst->exit != EXIT_HOLDS)
@@ -101,7 +110,8 @@ static int conclude(const struct results *results, struct text *reason) {
     describe_worst(worst, reason);
     if (worst->exit == EXIT_HOLDS)
         add_worst_of_store(results, reason);
-    if (worst->exit != EXIT_HOLDS && results_next_line(&advice, &remedy))
+    if (worst->exit != EXIT_HOLDS && worst->figure[SURVEY_FAILED_BY] != SURVEY_BY_APP &&
+        results_next_line(&advice, &remedy))
         text_addf(reason, "; %s", remedy.data);
 
     return EXIT_HOLDS;
@@ -173,12 +183,26 @@ static void add_row_lines(const struct results *results, enum audience audience,
         else
             add_sentences(entry->remarks, &words);
 
-        add_new_sentences(entry->advice, &said, &words);
+        if (entry->figure[SURVEY_FAILED_BY] != SURVEY_BY_APP)
+            add_new_sentences(entry->advice, &said, &words);
         if (audience >= FOR_VERBOSE)
             add_sentences(entry->details, &words);
 
         if (words.length > 0)
             document_add(out, BLOCK_ITEM, "%s:%s", entry->group, words.data);
+    }
+}
+
+/* Gives each row in which the application has failed its own verdict, with the reason below. */
+static void add_app_failures(const struct results *results, struct document *out) {
+    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+        const struct entry *entry = group.shown;
+        if (entry->figure[SURVEY_FAILED_BY] != SURVEY_BY_APP)
+            continue;
+
+        document_add_toned(out, BLOCK_RESULT, TONE_BAD, "%s\t%s: %s", entry_verdict_word(entry),
+                           entry->group, entry->reason);
+        document_add_text(out, BLOCK_LINES, TONE_PLAIN, entry->advice);
     }
 }
 
@@ -209,6 +233,8 @@ static void add_rows(const struct results *results, enum audience audience, stru
     for (const char *at = results->notes; results_next_line(&at, &note);)
         document_add(out, BLOCK_ITEM, "%s", note.data);
     entry_blocks_add_setup(out, results);
+
+    add_app_failures(results, out);
 }
 
 /* ---- the whole ---- */

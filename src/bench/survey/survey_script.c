@@ -37,6 +37,14 @@ static void add_fault(const struct survey_row *row, struct text *out) {
     survey_script_add(statements.data, SURVEY_BEFORE_US, out);
 }
 
+/* A node that returned would reset the connections on which the application hangs. */
+static void add_repair(const struct survey_row *row, struct text *out) {
+    const char *repair = survey_fault_repair(row->plan.fault);
+    const bool awaits_app = row->plan.has_app && strstr(repair, "revive") != NULL;
+    survey_script_add(text_temp("%s%s", awaits_app ? "wait app settled\n" : "", repair),
+                      row->plan.times.for_us, out);
+}
+
 void survey_script_of_row(const struct survey_row *row, struct scenario *out) {
     if (survey_row_is_of_service(row)) {
         parse(row->script[0] != '\0' ? row->script : "+0s end\n", out);
@@ -50,7 +58,7 @@ void survey_script_of_row(const struct survey_row *row, struct scenario *out) {
 
     struct text script = text_local(SURVEY_SCRIPT_BYTES);
     add_fault(row, &script);
-    survey_script_add(survey_fault_repair(row->plan.fault), for_us, &script);
+    add_repair(row, &script);
     survey_script_add("end", watch_us, &script);
 
     parse(script.data, out);

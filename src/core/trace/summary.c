@@ -15,6 +15,7 @@
 #include "core/trace/property.h"
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
+#include "core/trace/subject_trace.h"
 #include "core/trace/summary_source.h"
 
 const struct summary_info summary_info[SUMMARY_NUMBERS] = {
@@ -172,6 +173,10 @@ struct summary summary_of(const struct state *state, int64_t now_us) {
     struct summary self = summary_by(summary_source_of(state), state, &availability, now_us);
     self.is_split_timeless = self.split_brain_us == 0 && !self.goes_on[SUMMARY_SPLIT_BRAIN] &&
                              (state->broken[PROPERTY_S2] > 0 || !set_is_empty(self.split_nodes));
+
+    if (subject_trace_of(state->subject)->measure_app != NULL)
+        self.app = subject_trace_of(state->subject)->measure_app(state);
+    self.machine_busy |= self.app.is_busy;
     return self;
 }
 
@@ -191,6 +196,14 @@ int64_t summary_value(const struct summary *self, enum summary_number number) {
     const int64_t values[] = { self->failover_us, self->downtime_us, self->split_brain_us,
                                self->lost_writes };
     return values[number];
+}
+
+struct summary summary_of_app(const struct summary *self) {
+    struct summary app = summary_unmeasured();
+    app.downtime_us = self->app.is_measured ? self->app.downtime_us : SUMMARY_UNMEASURED;
+    app.goes_on[SUMMARY_DOWNTIME] = self->app.goes_on;
+    app.is_busy[SUMMARY_DOWNTIME] = self->app.is_busy;
+    return app;
 }
 
 bool summary_needed_no_failover(const struct summary *self) {
@@ -277,17 +290,27 @@ static void describe_briefly(const struct summary *self, enum summary_number num
     }
 }
 
+static void describe_app(const struct app_summary *app, struct text *out) {
+    if (app->downtime_us == 0)
+        text_add(out, "no " SUMMARY_APP_NAME);
+    else
+        text_addf(out, SUMMARY_APP_NAME " %s%s%s", summary_time(app->downtime_us).data,
+                  app->is_busy ? SUMMARY_BUSY_MARK : "",
+                  app->goes_on ? " (" SUMMARY_GOES_ON ")" : "");
+}
+
 void summary_describe(const struct summary *self, unsigned style, struct text *out) {
     if (self->leadership == LEADERSHIP_NEVER) {
         text_add(out, (style & SUMMARY_SHORT) != 0 ? "no leader yet" : "no leader was elected");
         return;
     }
 
+    const char *separator = (style & SUMMARY_ASCII) != 0 ? ", " : " · ";
     const bool with_lost = (style & SUMMARY_WITH_LOST) != 0 && self->counts_writes;
     const enum summary_number end = with_lost ? SUMMARY_NUMBERS : SUMMARY_TIMES;
     for (enum summary_number number = 0; number < end; number++) {
         if (number > 0)
-            text_add(out, (style & SUMMARY_ASCII) != 0 ? ", " : " · ");
+            text_add(out, separator);
         if ((style & SUMMARY_SHORT) != 0) {
             describe_briefly(self, number, out);
             continue;
@@ -298,6 +321,11 @@ void summary_describe(const struct summary *self, unsigned style, struct text *o
             text_add(out, " so far");
         if (goes_on(self, number))
             text_add(out, " (" SUMMARY_GOES_ON ")");
+
+        if (number == SUMMARY_DOWNTIME && self->app.is_measured) {
+            text_add(out, separator);
+            describe_app(&self->app, out);
+        }
     }
 }
 

@@ -87,6 +87,10 @@ void writer_summary(struct writer *self, const char *key, const struct summary *
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
         writer_measured(self, summary_info[number].key, summary_value(summary, number));
 
+    if (summary->app.is_measured)
+        writer_measured(self, SUMMARY_APP_KEY, summary->app.downtime_us);
+    if (summary->app.goes_on)
+        writer_bool(self, "app_downtime_goes_on", true);
     if (summary->goes_on[SUMMARY_DOWNTIME])
         writer_bool(self, "downtime_goes_on", true);
     if (summary->goes_on[SUMMARY_SPLIT_BRAIN])

@@ -34,8 +34,10 @@ static void hand_reset(struct connections *connections, uint8_t to, const uint8_
                        size_t length) {
     const struct network *self =
         (struct network *)((char *)connections - offsetof(struct network, connections));
-    sandbox_write_frame(self->interface[to == SANDBOX_OUTSIDE ? CLIENT_OUTSIDE : to].packets,
-                        (struct ethernet_frame){ frame, length });
+    const uint8_t id = to == SANDBOX_APP       ? OUTSIDE_APP
+                       : to == SANDBOX_OUTSIDE ? CLIENT_OUTSIDE
+                                               : to;
+    sandbox_write_frame(self->interface[id].packets, (struct ethernet_frame){ frame, length });
 }
 
 void network_init(struct network *self, struct host *host, struct impact_counter *impacts) {
@@ -44,7 +46,7 @@ void network_init(struct network *self, struct host *host, struct impact_counter
     self->nodes = host->header.elect.nodes;
     self->connections.hand = hand_reset;
     outside_init(&self->outside, self->nodes);
-    for (uint8_t id = 0; id < CLIENTS_MAX; id++)
+    for (uint8_t id = 0; id < SANDBOXES_MAX; id++)
         self->interface[id].packets = -1;
 }
 
@@ -55,7 +57,7 @@ enum err network_name_ports(struct network *self, const char *ports, struct err_
 }
 
 void network_close(struct network *self) {
-    for (uint8_t id = 0; id < CLIENTS_MAX; id++)
+    for (uint8_t id = 0; id < SANDBOXES_MAX; id++)
         sys_close(&self->interface[id].packets);
     connections_free(&self->connections);
 }
@@ -89,20 +91,27 @@ static bool passes_firewall(struct network *self, uint8_t from, uint8_t to,
     return verdict == FIREWALL_PASSES;
 }
 
-/* Hands the outside client a member's frame, if that is meant for it and gets there. */
-static void send_to_outside(struct network *self, uint8_t from, struct ethernet_frame frame) {
-    if (!set_has(self->outside.reach.from, from) || !sandbox_is_for(frame.data, SANDBOX_OUTSIDE))
+static uint8_t address_of_outside(uint8_t id) {
+    return id == OUTSIDE_APP ? SANDBOX_APP : SANDBOX_OUTSIDE;
+}
+
+/* Hands a member's frame to a sandbox outside, if it is meant for that and gets there. */
+static void send_to_outside(struct network *self, uint8_t from, uint8_t to,
+                            struct ethernet_frame frame) {
+    if (self->interface[to].packets < 0 || !set_has(self->outside.reach.from, from) ||
+        !sandbox_is_for(frame.data, address_of_outside(to)))
         return;
 
     if (firewall_judge(&self->firewall, from, CLIENT_OUTSIDE, frame) == FIREWALL_PASSES)
-        sandbox_write_frame(self->interface[CLIENT_OUTSIDE].packets, frame);
+        sandbox_write_frame(self->interface[to].packets, frame);
     else
         impact_counter_add(self->impacts, from, IMPACT_PACKETS_DROPPED, 1);
 }
 
 /* The other way round.  A member that is paused gets the frame, too, and its kernel's answers wait
  * until it is resumed. */
-static void send_from_outside(struct network *self, uint8_t to, struct ethernet_frame frame) {
+static void send_from_outside(struct network *self, uint8_t from, uint8_t to,
+                              struct ethernet_frame frame) {
     const struct ring *ring = &self->host->sim.ring;
     if (!ring->node[to].alive || !set_has(self->outside.reach.to, to) ||
         !sandbox_is_for(frame.data, to))
@@ -116,7 +125,7 @@ static void send_from_outside(struct network *self, uint8_t to, struct ethernet_
         impact_counter_add(self->impacts, to, IMPACT_PACKETS_DROPPED, 1);
 
     if (verdict == FIREWALL_REJECTS && ring_runs(ring, to) && set_has(self->outside.reach.from, to))
-        connections_reject(&self->connections, SANDBOX_OUTSIDE, frame.data, frame.length);
+        connections_reject(&self->connections, address_of_outside(from), frame.data, frame.length);
 }
 
 static void send_on_link(struct network *self, uint8_t from, uint8_t to,
@@ -154,7 +163,8 @@ bool network_forward(struct network *self, uint8_t from, struct node_set apart) 
     if (!connections_pass(&self->connections, from, frame.data, frame.length))
         return true;
 
-    send_to_outside(self, from, frame);
+    send_to_outside(self, from, CLIENT_OUTSIDE, frame);
+    send_to_outside(self, from, OUTSIDE_APP, frame);
     for (uint8_t to = 0; to < self->nodes; to++) {
         const bool are_apart = set_has(apart, from) && set_has(apart, to);
         if (to != from && !are_apart && sandbox_is_for(frame.data, to) &&
@@ -165,14 +175,14 @@ bool network_forward(struct network *self, uint8_t from, struct node_set apart) 
     return true;
 }
 
-bool network_forward_outside(struct network *self) {
+bool network_forward_outside(struct network *self, uint8_t from) {
     uint8_t buffer[SANDBOX_FRAME_BYTES];
     struct ethernet_frame frame;
-    if (!sandbox_read_frame(self->interface[CLIENT_OUTSIDE].packets, buffer, &frame))
+    if (!sandbox_read_frame(self->interface[from].packets, buffer, &frame))
         return false;
 
     for (uint8_t to = 0; to < self->nodes; to++)
-        send_from_outside(self, to, frame);
+        send_from_outside(self, from, to, frame);
     return true;
 }
 

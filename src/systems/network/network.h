@@ -29,7 +29,7 @@ struct network {
     struct host *host;              /* borrowed */
     struct impact_counter *impacts; /* borrowed */
     uint8_t nodes;
-    struct network_interface interface[CLIENTS_MAX]; /* of each member, and of CLIENT_OUTSIDE */
+    struct network_interface interface[SANDBOXES_MAX];
     struct traffic_namer traffic;
     struct connections connections;
     struct firewall firewall;
@@ -60,8 +60,8 @@ int network_socket(const struct network *self, uint8_t id);
  * frame. */
 bool network_forward(struct network *self, uint8_t from, struct node_set apart);
 
-/* Hands the members a frame of the outside client.  Returns false if there was none. */
-bool network_forward_outside(struct network *self);
+/* Hands the members a frame of CLIENT_OUTSIDE or OUTSIDE_APP.  Returns false if there was none. */
+bool network_forward_outside(struct network *self, uint8_t from);
 
 /* Hands a frame that has arrived to a member. */
 void network_deliver(struct network *self, uint8_t id, const struct frame *frame);

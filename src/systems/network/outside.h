@@ -2,6 +2,7 @@
  *
  * It is no node of the ring, so no fault hits it, and its frames are neither delayed nor events.
  * Where links are cut, it stays with the majority.  A rule of `block` applies only if it names it.
+ * The user's application has a second sandbox in the same place.
  */
 #pragma once
 
@@ -12,6 +13,10 @@
 #include "core/base/node.h"
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
+#include "systems/subject/trace/writes.h"
+
+/* The ids of sandboxes are those of the nodes, CLIENT_OUTSIDE, and this one. */
+enum { OUTSIDE_APP = CLIENTS_MAX, SANDBOXES_MAX };
 
 /* What decides where the client is, besides the cuts themselves. */
 struct outside_place {

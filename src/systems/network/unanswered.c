@@ -1,99 +1,135 @@
-/* Reads /proc/net, as proc_net(5) describes it.  A list of sockets costs the kernel a walk through
- * those of the whole machine, so it is read only after a counter has shown a retransmission. */
+/* Asks the kernel for the sockets, as sock_diag(7) describes it. */
 #include "systems/network/unanswered.h"
 
-#include <stdio.h>
-#include <stdlib.h>
+#ifdef __linux__
+#include <arpa/inet.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <stddef.h>
 #include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
-#include "core/base/macros.h"
-#include "core/base/text.h"
+#include <linux/inet_diag.h>
+#include <linux/netlink.h>
+#include <linux/sock_diag.h>
+
 #include "core/base/time.h"
 
 #define LOOK_EVERY_US (250 * US_PER_MS)
 #define WORTH_TELLING_US (2 * US_PER_S)
-enum { WORDS_MAX = 20, LINE_BYTES = 512 };
+enum { REPLY_BYTES = 32768 };
 
-/* Cuts a line into its first words.  Those that it lacks are "". */
-static void split(char *line, const char *words[WORDS_MAX]) {
-    char *rest = NULL;
-    for (int i = 0; i < WORDS_MAX; i++) {
-        const char *word = strtok_r(i == 0 ? line : NULL, " \n", &rest);
-        words[i] = word != NULL ? word : "";
+struct socket_search {
+    int64_t now_us, asked_from_us;
+    uint64_t known; /* the socket that has waited so far */
+
+    /* The best so far. */
+    int rank; /* 0: none waits */
+    uint64_t socket;
+    struct in_addr peer;
+};
+
+/* Returns the IPv4 address at one end of a socket, which for IPv6 is in the last word. */
+static in_addr_t address_of(const struct inet_diag_msg *socket, const uint32_t words[4]) {
+    return words[socket->idiag_family == AF_INET ? 0 : 3];
+}
+
+static void consider(struct socket_search *self, const struct inet_diag_msg *socket,
+                     const struct tcp_info *tcp) {
+    const in_addr_t peer = address_of(socket, socket->id.idiag_dst);
+    const bool is_resending = tcp->tcpi_retransmits > 0;
+    const bool has_asked =
+        tcp->tcpi_last_data_sent < tcp->tcpi_last_data_recv &&
+        self->now_us - tcp->tcpi_last_data_sent * US_PER_MS >= self->asked_from_us;
+    if (peer == address_of(socket, socket->id.idiag_src) || (!is_resending && !has_asked))
+        return;
+
+    /* Resending is the surer sign.  Of two alike, the known one has waited longer. */
+    const int rank = (is_resending ? 3 : 1) + (socket->idiag_inode == self->known);
+    if (rank > self->rank) {
+        self->rank = rank;
+        self->socket = socket->idiag_inode;
+        self->peer.s_addr = peer;
     }
 }
 
-/* Returns how many segments the sandbox has sent again. */
-static uint64_t count_retransmissions(void) {
-    enum { RETRANSMITTED_WORD = 12 }; /* "RetransSegs" in the line of headings, which counts as 0 */
-    const char *words[WORDS_MAX];
-    char line[LINE_BYTES];
-    uint64_t count = 0;
-    FILE *file = fopen("/proc/net/snmp", "re");
+/* Takes what a message says of one socket: a struct inet_diag_msg, and then attributes. */
+static void take_socket(struct socket_search *self, const char *bytes, size_t length) {
+    struct inet_diag_msg socket;
+    struct nlattr head;
+    memcpy(&socket, bytes, sizeof socket);
 
-    while (file != NULL && fgets(line, sizeof line, file) != NULL) {
-        split(line, words);
-        if (text_equal(words[0], "Tcp:"))
-            count = strtoull(words[RETRANSMITTED_WORD], NULL, 10);
+    for (size_t at = sizeof socket; at + sizeof head <= length; at += NLMSG_ALIGN(head.nla_len)) {
+        memcpy(&head, bytes + at, sizeof head);
+        if (head.nla_len < sizeof head || at + head.nla_len > length)
+            return;
+        if (head.nla_type != INET_DIAG_INFO)
+            continue;
+
+        /* The struct grows from one version of Linux to the next. */
+        struct tcp_info tcp = { 0 };
+        const size_t given = head.nla_len - sizeof head;
+        memcpy(&tcp, bytes + at + sizeof head, given < sizeof tcp ? given : sizeof tcp);
+        consider(self, &socket, &tcp);
+    }
+}
+
+/* Reads a part of the kernel's reply.  Returns false if there is no more. */
+static bool read_sockets(struct socket_search *self, int fd) {
+    char reply[REPLY_BYTES];
+    struct nlmsghdr head;
+    const ssize_t length = recv(fd, reply, sizeof reply, MSG_DONTWAIT);
+    if (length <= 0)
+        return false;
+
+    for (size_t at = 0; at + sizeof head <= (size_t)length; at += NLMSG_ALIGN(head.nlmsg_len)) {
+        memcpy(&head, reply + at, sizeof head);
+        if (head.nlmsg_type != SOCK_DIAG_BY_FAMILY)
+            return false;
+        take_socket(self, reply + at + sizeof head, head.nlmsg_len - sizeof head);
     }
 
-    if (file != NULL)
-        fclose(file);
-    return count;
+    return true;
 }
 
-/* Returns the inode of the socket in a line of /proc/net/tcp if it waits, and otherwise 0. */
-static uint64_t waiting_socket(char *line) {
-    enum { STATE_WORD = 3, RETRIES_WORD = 6, INODE_WORD = 9 };
-    enum { ESTABLISHED = 1, SYN_SENT = 2 };
-    const char *words[WORDS_MAX];
-    split(line, words);
+static void search_family(struct socket_search *self, uint8_t family) {
+    const struct {
+        struct nlmsghdr head;
+        struct inet_diag_req_v2 body;
+    } request = {
+        { sizeof request, SOCK_DIAG_BY_FAMILY, .nlmsg_flags = NLM_F_REQUEST | NLM_F_DUMP },
+        { family, IPPROTO_TCP, .idiag_ext = 1 << (INET_DIAG_INFO - 1),
+          .idiag_states = 1 << TCP_ESTABLISHED | 1 << TCP_SYN_SENT },
+    };
+    const int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
+    if (fd < 0)
+        return;
 
-    const unsigned long state = strtoul(words[STATE_WORD], NULL, 16);
-    if ((state != ESTABLISHED && state != SYN_SENT) || strtoul(words[RETRIES_WORD], NULL, 16) == 0)
-        return 0;
-    return strtoull(words[INODE_WORD], NULL, 10);
+    (void)send(fd, &request, sizeof request, 0);
+    while (read_sockets(self, fd))
+        continue;
+    close(fd);
 }
 
-/* Returns `known` if that socket still waits, or else another that does, or 0. */
-static uint64_t find_waiting(uint64_t known) {
-    static const char *const paths[] = { "/proc/net/tcp", "/proc/net/tcp6" };
-    char line[LINE_BYTES];
-    uint64_t found = 0;
-
-    for (size_t i = 0; i < COUNT_OF(paths) && (found == 0 || found != known); i++) {
-        FILE *file = fopen(paths[i], "re");
-        while (file != NULL && fgets(line, sizeof line, file) != NULL) {
-            const uint64_t socket = waiting_socket(line);
-            if (socket != 0 && (found == 0 || socket == known))
-                found = socket;
-        }
-
-        if (file != NULL)
-            fclose(file);
-    }
-
-    return found;
-}
-
-enum unanswered_news unanswered_look(struct unanswered *self, int64_t now_us) {
+enum unanswered_news unanswered_look(struct unanswered *self, int64_t now_us,
+                                     int64_t asked_from_us) {
     if (now_us - self->looked_us < LOOK_EVERY_US)
         return UNANSWERED_NOTHING;
 
-    const uint64_t retransmitted = count_retransmissions();
-    const bool may_wait = self->socket != 0 || retransmitted != self->retransmitted;
-    const uint64_t socket = may_wait ? find_waiting(self->socket) : 0;
+    struct socket_search found = { now_us, asked_from_us, .known = self->socket };
+    search_family(&found, AF_INET);
+    search_family(&found, AF_INET6);
+
     const bool was_reported = self->is_reported;
     self->looked_us = now_us;
-    self->retransmitted = retransmitted;
-
-    if (socket != self->socket) {
-        self->socket = socket;
-        self->since_us = now_us;
-        self->is_reported = false;
+    if (found.socket != self->socket) {
+        *self = (struct unanswered){ now_us, found.socket, .since_us = now_us };
+        (void)inet_ntop(AF_INET, &found.peer, self->peer, sizeof self->peer);
         return was_reported ? UNANSWERED_OVER : UNANSWERED_NOTHING;
     }
 
-    self->is_reported = socket != 0 && now_us - self->since_us >= WORTH_TELLING_US;
+    self->is_reported = found.socket != 0 && now_us - self->since_us >= WORTH_TELLING_US;
     return self->is_reported && !was_reported ? UNANSWERED_BEGUN : UNANSWERED_NOTHING;
 }
+#endif

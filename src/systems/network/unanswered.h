@@ -1,4 +1,5 @@
-/* Finds out whether a copy of a service waits for its store, from the TCP sockets of its sandbox.
+/* Finds out whether a service or an application waits for a node, from the TCP sockets of its
+ * sandbox.
  *
  * A socket waits if the service keeps it open while the kernel sends the same data again and again.
  * A client with a timeout closes it, and so does not wait for long. */
@@ -10,9 +11,9 @@
 /* It begins all zero. */
 struct unanswered {
     int64_t looked_us;
-    uint64_t retransmitted; /* by the kernel's count, when we last looked */
-    uint64_t socket;        /* the inode of the one that waits; 0: none does */
+    uint64_t socket; /* the inode of the one that waits; 0: none does */
     int64_t since_us;
+    char peer[16]; /* its other end, such as "10.77.0.1" */
     bool is_reported;
 };
 
@@ -22,5 +23,8 @@ enum unanswered_news {
     UNANSWERED_OVER,
 };
 
-/* Looks at the sockets, at most a few times a second.  now_us is real time. */
-enum unanswered_news unanswered_look(struct unanswered *self, int64_t now_us);
+/* Looks at the sockets, at most a few times a second.  One also waits if nothing has come back for
+ * data that it has sent since asked_from_us, which may be TIME_NEVER.  Times are real.  Only for
+ * Linux. */
+enum unanswered_news unanswered_look(struct unanswered *self, int64_t now_us,
+                                     int64_t asked_from_us);

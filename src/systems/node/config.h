@@ -8,7 +8,7 @@
 #include "runtime/program/launcher.h"
 #include "systems/node/member.h"
 
-enum { SYSTEM_PATH_BYTES = 16384, CONFIG_FILES_BYTES = 2048 };
+enum { SYSTEM_PATH_BYTES = 16384, SYSTEM_VARIABLES_BYTES = 4096, CONFIG_FILES_BYTES = 2048 };
 
 struct system_config {
     char command[JOB_COUNT][PROGRAM_COMMAND_BYTES]; /* for a shell; "": there is no client */
@@ -24,7 +24,8 @@ struct system_config {
     bool has_before_start, has_after_start; /* the verbs that run once */
     bool needs_root;                        /* the commands run as user 0 of the sandbox */
     int server_stop_signal;                 /* for `stop-server` */
-    /* With a service, the above is for the nodes of its store, and this for its copies. */
-    char store_name[NAME_BYTES]; /* a host name for the store, or "" */
-    char variables[2048];        /* "NAME=VALUE " each, as a file's `# variables:` has them */
+    /* For the copies of a service, or for an application. */
+    char store_name[NAME_BYTES];            /* a host name for the store, or "" */
+    char variables[SYSTEM_VARIABLES_BYTES]; /* "NAME=VALUE " each, as a file's `# variables:` has
+                                               them */
 };

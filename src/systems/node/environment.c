@@ -19,6 +19,7 @@
 #include "systems/node/scoped_options.h"
 #include "systems/node/supervisor.h"
 #include "systems/subject/subjects.h"
+#include "systems/subject/trace/app.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
@@ -51,16 +52,19 @@ static void add_addresses(struct node_set nodes, const char *port, size_t length
 }
 
 /* Adds the variables of a list "NAME=VALUE NAME=VALUE", with {host}, {hosts}, {hosts:PORT} and
- * {shared} filled in. */
-static void add_filled_in(const char *list, struct node_set store, const char *shared,
-                          struct text *out) {
+ * {shared} filled in.  A backslash quotes the next character. */
+static void add_filled_in(const char *list, struct node_set store, uint8_t entry,
+                          const char *shared, struct text *out) {
     for (const char *at = list + strspn(list, " "); *at != '\0';) {
         const size_t length = strcspn(at, "} ");
         if (*at == ' ') {
             text_add_char(out, '\0');
             at += strspn(at, " ");
+        } else if (at[0] == '\\' && at[1] != '\0') {
+            text_add_char(out, at[1]);
+            at += 2;
         } else if (text_starts(at, "{host}")) {
-            add_addresses(set_of(set_first(store)), "", 0, out);
+            add_addresses(set_of(entry), "", 0, out);
             at += length + 1;
         } else if (text_starts(at, "{hosts") && at[length] == '}') {
             add_addresses(store, at + strlen("{hosts"), length - strlen("{hosts"), out);
@@ -74,12 +78,15 @@ static void add_filled_in(const char *list, struct node_set store, const char *s
     }
 }
 
+/* Adds what a copy of a service and the application have in common.  `entry` may be NODE_NONE. */
 static void add_of_copy(const struct trace_header *header, const struct system_config *config,
-                        const char *shared, struct text *out) {
+                        uint8_t entry, const char *shared, struct text *out) {
     const struct system_setup *setup = system_setup(header);
-    const struct node_set store = header_store(header);
+    const struct node_set store =
+        set_minus(header_system_nodes(header), header->programs.kinds.declared[KIND_PROXY]);
     const char *const patterns[] = { setup->works, setup->begins, setup->ends };
-    environment_add(out, member_job_variables[JOB_START], header->programs.command);
+    environment_add(out, member_job_variables[JOB_START],
+                    setup->has_app ? setup->app : header->programs.command);
     for (size_t i = 0; i < COUNT_OF(patterns); i++)
         environment_add(out, member_pattern_variables[i], patterns[i]);
 
@@ -91,10 +98,11 @@ static void add_of_copy(const struct trace_header *header, const struct system_c
     if (set_is_empty(store))
         return;
 
+    environment_add(out, MEMBER_ENTRY_VARIABLE, node_name(entry));
     environment_add(out, MEMBER_STORE_PORTS_VARIABLE, config->ports);
     environment_add(out, MEMBER_STORE_NAME_VARIABLE, config->store_name);
-    add_filled_in("STORE_HOST={host} STORE_HOSTS={hosts} ", store, shared, out);
-    add_filled_in(config->variables, store, shared, out);
+    add_filled_in("STORE_HOST={host} STORE_HOSTS={hosts} ", store, entry, shared, out);
+    add_filled_in(config->variables, store, entry, shared, out);
 }
 
 /* Adds the variables that are the same in every sandbox. */
@@ -107,8 +115,7 @@ static void add_of_run(const struct trace_header *header, const char *shared, st
     environment_add(out, "PYTHONUNBUFFERED", "1");
     environment_add(out, "no_proxy", "*");
     environment_add(out, "NO_PROXY", "*");
-    environment_add(out, MEMBER_NODES_VARIABLE,
-                    text_temp("%u %u", header->elect.nodes, setup->store_nodes));
+    environment_add(out, MEMBER_NODES_VARIABLE, text_temp("%u", header->elect.nodes));
 }
 
 static void add_users_jobs(const struct system_config *config, struct text *out) {
@@ -147,7 +154,7 @@ void environment_of_member(const struct trace_header *header, const struct syste
     add_of_run(header, shared, out);
 
     if (header->subject == &subject_service && !set_has(store, node)) {
-        add_of_copy(header, config, shared, out);
+        add_of_copy(header, config, set_first(store), shared, out);
         return;
     }
 
@@ -159,6 +166,8 @@ void environment_of_member(const struct trace_header *header, const struct syste
     environment_add(out, "MEMBERS", short_set(set_minus(group, kinds_non_members(kinds))).data);
     add_users_jobs(config, out);
     add_of_file(config, out);
+    environment_add(out, MEMBER_REACHED_VARIABLE,
+                    setup->has_app || set_has(store, node) ? "yes" : "");
     environment_add(out, MEMBER_ROOT_VARIABLE, config->needs_root ? "yes" : "");
     add_command(out, SUPERVISOR_VERB_VARIABLE, config->verb_command, own.data);
     environment_add(out, FENCE_SOCKET_VARIABLE, setup->has_fencing ? FENCE_SOCKET_NAME : "");
@@ -189,4 +198,12 @@ void environment_of_outside(const struct trace_header *header, const struct syst
     add_of_file(config, out);
     environment_add(out, member_job_variables[JOB_WRITE], config->command[JOB_WRITE]);
     environment_add(out, member_job_variables[JOB_LOOKUP], config->command[JOB_LOOKUP]);
+}
+
+void environment_of_app(const struct trace_header *header, const struct system_config *config,
+                        uint8_t entry, const char *shared, struct text *out) {
+    environment_add(out, "NODE", APP_NAME);
+    add_of_run(header, shared, out);
+    add_of_copy(header, config, entry, shared, out);
+    environment_add(out, MEMBER_REQUEST_VARIABLE, system_setup(header)->request);
 }

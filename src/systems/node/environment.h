@@ -21,3 +21,6 @@ void environment_of_member(const struct trace_header *header, const struct syste
 /* The same for the outside client. */
 void environment_of_outside(const struct trace_header *header, const struct system_config *config,
                             const char *shared, struct text *out);
+/* The same for the application, whose {host} is the node `entry`. */
+void environment_of_app(const struct trace_header *header, const struct system_config *config,
+                        uint8_t entry, const char *shared, struct text *out);

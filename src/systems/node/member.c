@@ -13,7 +13,8 @@
  *
  * A copy of the user's service has only the first job.  That starts on the request `begin`, and
  * again whenever it has ended.  Its output is read here (copy_output.h), and `waits` and `answered`
- * tell whether it waits for its store.
+ * tell whether it waits for its store.  The user's application is run as such a copy, perhaps with
+ * requests beside it (requests.h).
  */
 #include "systems/node/member.h"
 
@@ -42,10 +43,12 @@
 #include "systems/node/mounts.h"
 #include "systems/node/sandbox.h"
 #include "systems/node/supervisor.h"
+#include "systems/subject/trace/app.h"
 #include "systems/subject/trace/impact.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/workload/copy_output.h"
 #include "systems/workload/patterns.h"
+#include "systems/workload/requests.h"
 
 const char *const member_job_variables[JOB_COUNT] = { "RINGLEADER_START", "RINGLEADER_STATE",
                                                       "RINGLEADER_WRITE", "RINGLEADER_READ",
@@ -100,10 +103,11 @@ struct member_process {
     bool unlocks_folder[JOB_COUNT]; /* it may write in the current folder, unlike the rest */
 
     /* Only for a copy of a service. */
-    bool is_copy, has_store;
+    bool is_copy, is_app, has_store;
     int64_t begin_us; /* when its service is to be started; TIME_NEVER */
     struct copy_output output;
     struct unanswered unanswered;
+    struct requests requests;
 };
 
 /* What is watched: each job, where the service stands for its disk's listener, then our stdin, and
@@ -420,9 +424,15 @@ static void plan_restart(struct member_process *self) {
 }
 
 static void report_unanswered(struct member_process *self) {
-    const enum unanswered_news news = unanswered_look(&self->unanswered, self->now_us);
+    /* A copy may rightly get no answer, while it asks for the lock. */
+    const int64_t served_us = time_max(self->output.matched_us, self->requests.served_us);
+    const int64_t asked_from_us = self->is_app ? served_us - TICK_US : TIME_NEVER;
+
+    const enum unanswered_news news =
+        unanswered_look(&self->unanswered, self->now_us, asked_from_us);
     if (news == UNANSWERED_BEGUN)
-        report("waits ", text_temp("%" PRId64, self->unanswered.since_us));
+        report("waits ",
+               text_temp("%" PRId64 " %s", self->unanswered.since_us, self->unanswered.peer));
     if (news == UNANSWERED_OVER)
         report("answered", "");
 }
@@ -437,6 +447,8 @@ static bool serve_copy(struct member_process *self) {
         start_job(self, JOB_START);
     }
 
+    if (!self->frozen)
+        requests_serve(&self->requests, self->now_us);
     if (self->has_store && !self->frozen)
         report_unanswered(self);
     return copy_output_read(&self->output, self->now_us, self->frozen);
@@ -449,11 +461,11 @@ static const char *take_variable(const char *name) {
     return value != NULL ? value : "";
 }
 
-/* Finds out whether this member is a copy of a service, and then prepares for that.  `store` is the
- * first node of the store, or NODE_NONE. */
-static void prepare_copy(struct member_process *self, uint8_t node, uint8_t store) {
+/* Finds out whether this member is a copy of a service, and then prepares for that. */
+static void prepare_copy(struct member_process *self, uint8_t node) {
     const char *patterns[PATTERN_KINDS];
     struct err_info info;
+    self->is_copy = self->is_app;
     for (int i = 0; i < PATTERN_KINDS; i++) {
         patterns[i] = take_variable(member_pattern_variables[i]);
         self->is_copy |= patterns[i][0] != '\0';
@@ -464,11 +476,14 @@ static void prepare_copy(struct member_process *self, uint8_t node, uint8_t stor
     if (copy_output_open(&self->output, patterns, report, &info) != ERR_NONE)
         fail("", info.text);
 
-    self->begin_us = TIME_NEVER;
-    self->has_store = store != NODE_NONE;
-    if (self->has_store &&
-        !sandbox_reach_store(node, store, take_variable(MEMBER_STORE_NAME_VARIABLE),
-                             take_variable(MEMBER_STORE_PORTS_VARIABLE)))
+    self->begin_us = self->is_app ? 0 : TIME_NEVER;
+    self->requests = (struct requests){ take_variable(MEMBER_REQUEST_VARIABLE), .report = report };
+
+    const char *entry = take_variable(MEMBER_ENTRY_VARIABLE);
+    self->has_store = entry[0] != '\0';
+    if (self->has_store && !sandbox_reach_store(node, (uint8_t)(entry[0] - 'A'),
+                                                take_variable(MEMBER_STORE_NAME_VARIABLE),
+                                                take_variable(MEMBER_STORE_PORTS_VARIABLE)))
         report("warning cannot reach the store at localhost, only by its variables: ",
                strerror(errno));
 }
@@ -603,6 +618,7 @@ static _Noreturn void serve(struct member_process *self) {
         int status;
 
         for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
+            requests_take_exit(&self->requests, pid, process_shell_status(status), self->now_us);
             for (struct job *job = self->job; job < self->job + JOB_COUNT; job++) {
                 if (job->pid != pid)
                     continue;
@@ -677,9 +693,7 @@ void member_main(void) {
     };
 
     const char *name = getenv("NODE"), *folder = getenv("RINGLEADER_DIR");
-    char *rest;
-    const uint8_t nodes = (uint8_t)strtoul(take_variable(MEMBER_NODES_VARIABLE), &rest, 10);
-    const uint8_t store_nodes = (uint8_t)strtoul(rest, NULL, 10);
+    const uint8_t nodes = (uint8_t)strtoul(take_variable(MEMBER_NODES_VARIABLE), NULL, 10);
     struct err_info info;
     if (!member_clock_prepare(&self.clock, report, &info))
         fail("", info.text);
@@ -707,8 +721,10 @@ void member_main(void) {
         self.job[is_outside ? JOB_WRITE : JOB_START].command == NULL)
         fail("ringleader: ", MEMBER_ARGUMENT " is for ringleader itself");
 
-    const uint8_t node = is_outside ? SANDBOX_OUTSIDE : (uint8_t)(name[0] - 'A');
-    const uint8_t store = store_nodes > 0 ? (uint8_t)(nodes - store_nodes) : NODE_NONE;
+    self.is_app = text_equal(name, APP_NAME);
+    const uint8_t node = is_outside    ? SANDBOX_OUTSIDE
+                         : self.is_app ? SANDBOX_APP
+                                       : (uint8_t)(name[0] - 'A');
 
     FILE *sockets = mounts_list_sockets();
     /* This moves us into new namespaces, in which our next child is process 1. */
@@ -735,8 +751,8 @@ void member_main(void) {
         fail("", info.text);
     if (getenv(FENCE_SOCKET_VARIABLE) != NULL && !fence_socket_open(&self.fencing))
         fail("cannot open the socket for fencing: ", strerror(errno));
-    prepare_copy(&self, node, store);
-    if (node >= store)
+    prepare_copy(&self, node);
+    if (take_variable(MEMBER_REACHED_VARIABLE)[0] != '\0')
         (void)sandbox_allow_localhost(); /* if this fails, a copy tells of it */
 
     /* Our stdin is a local socket to ringleader, so it can carry the descriptor. */

@@ -22,10 +22,12 @@
 #include "runtime/program/process.h"
 #include "runtime/threads/sys.h"
 #include "systems/clock/member_clock.h"
+#include "systems/network/outside.h"
 #include "systems/node/config.h"
 #include "systems/node/environment.h"
 #include "systems/node/member.h"
 #include "systems/node/sandbox.h"
+#include "systems/subject/trace/app.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
@@ -46,6 +48,7 @@ void members_init(struct members *self, struct host *host, const struct trace_he
     self->exec_pipe[0] = -1;
     self->exec_pipe[1] = -1;
     self->outside = (struct process){ .in = -1, .out = -1 };
+    self->app = self->outside;
 }
 
 enum err members_open_exec_pipe(struct members *self, struct err_info *info) {
@@ -68,34 +71,43 @@ enum err members_make_shared(struct members *self, struct err_info *info) {
 
 enum err members_keep_logs(struct members *self, struct err_info *info) {
     const char *logs = self->setup->log_folder;
-    for (uint8_t id = 0; logs[0] != '\0' && id < self->nodes; id++) {
+    for (uint8_t id = 0; logs[0] != '\0' && id < SANDBOXES_MAX; id++) {
+        const bool is_app = id == OUTSIDE_APP && self->setup->has_app;
+        if (id >= self->nodes && !is_app)
+            continue;
+
         char path[sizeof self->setup->log_folder + 16];
-        snprintf(path, sizeof path, "%s/%s.log", logs, node_name(id));
+        snprintf(path, sizeof path, "%s/%s.log", logs, is_app ? APP_NAME : node_name(id));
         FILE *file = fopen(path, "ae"); /* creates it with the user's usual permissions */
         if (file == NULL || fclose(file) != 0 ||
-            !process_keep_log(&self->host->node[id].process, self->host->launcher, path))
+            !process_keep_log(members_process(self, id), self->host->launcher, path))
             return err_describe(info, ERR_WRITE, "cannot write %s: %s", path, strerror(errno));
     }
 
     return ERR_NONE;
 }
 
-static struct process *process_of(struct members *self, uint8_t id) {
+struct process *members_process(struct members *self, uint8_t id) {
+    if (id == OUTSIDE_APP)
+        return &self->app;
     return id == CLIENT_OUTSIDE ? &self->outside : &self->host->node[id].process;
 }
 
 void members_send(struct members *self, uint8_t id, const char *line) {
-    (void)process_write_line(process_of(self, id), line, strlen(line));
+    (void)process_write_line(members_process(self, id), line, strlen(line));
 }
 
 /* ---- starting and ending ---- */
 
 enum err members_start(struct members *self, uint8_t id, int *packets, struct err_info *info) {
-    struct process *process = process_of(self, id);
+    struct process *process = members_process(self, id);
     struct text variables = text_local(ENVIRONMENT_BYTES);
     struct text why = text_in(info->text, sizeof info->text);
     if (id == CLIENT_OUTSIDE)
         environment_of_outside(&self->host->header, &self->config, self->shared, &variables);
+    else if (id == OUTSIDE_APP)
+        environment_of_app(&self->host->header, &self->config, self->app_entry, self->shared,
+                           &variables);
     else
         environment_of_member(&self->host->header, &self->config, id, self->shared, &variables);
     environment_add(&variables, "RINGLEADER_DIR", self->host->launcher->folder);
@@ -103,7 +115,7 @@ enum err members_start(struct members *self, uint8_t id, int *packets, struct er
                     text_temp("/proc/%ld/fd/%d", (long)getpid(), self->exec_pipe[1]));
 
     environment_add(&variables, MEMBER_CLOCK_VARIABLE,
-                    self->setup->movable_clocks && id != CLIENT_OUTSIDE
+                    self->setup->movable_clocks && id < self->nodes
                         ? text_temp("%" PRId64, self->host->sim.ring.node[id].clock_offset_us)
                         : "");
 
@@ -143,14 +155,21 @@ void members_end(struct members *self, struct node_set who) {
     }
 }
 
+static void close_outside(struct process *process) {
+    if (process->launcher == NULL)
+        return;
+
+    process_end(process, END_NS);
+    process_remove_folder(process);
+    process_close(process);
+}
+
 void members_close(struct members *self) {
     process_hang_up(&self->outside);
+    process_hang_up(&self->app);
     members_end(self, set_all(self->nodes));
-    if (self->outside.launcher != NULL) {
-        process_end(&self->outside, END_NS);
-        process_remove_folder(&self->outside);
-        process_close(&self->outside);
-    }
+    close_outside(&self->outside);
+    close_outside(&self->app);
 
     for (uint8_t id = 0; id < self->nodes; id++)
         process_remove_folder(&self->host->node[id].process);
@@ -221,19 +240,10 @@ enum err members_take_exit(struct members *self, uint8_t id, bool is_ready, stru
 
 /* ---- requests ---- */
 
-void members_freeze(struct members *self, bool all) {
-    const struct ring *ring = &self->host->sim.ring;
-    for (uint8_t id = 0; id < self->nodes; id++) {
-        const bool frozen = all || ring->node[id].paused;
-        if (!ring->node[id].alive || frozen == self->told[id].frozen)
-            continue;
-        self->told[id].frozen = frozen;
-        members_send(self, id, frozen ? "freeze" : "thaw");
-    }
-
-    if (self->setup->has_outside_client && all != self->told[CLIENT_OUTSIDE].frozen)
-        members_send(self, CLIENT_OUTSIDE, all ? "freeze" : "thaw");
-    self->told[CLIENT_OUTSIDE].frozen = all;
+void members_freeze(struct members *self, uint8_t id, bool is_frozen) {
+    if (is_frozen != self->told[id].frozen)
+        members_send(self, id, is_frozen ? "freeze" : "thaw");
+    self->told[id].frozen = is_frozen;
 }
 
 void members_send_disk(struct members *self, uint8_t id) {

@@ -1,8 +1,8 @@
 /* The processes of a cluster's members, as ringleader starts, instructs and ends them.
  *
  * Each is this very program, run again with MEMBER_ARGUMENT (member.h).  The outside client has
- * such a process, too, with the id CLIENT_OUTSIDE.  While the cluster's thread runs, all calls need
- * its lock, unless they say otherwise. */
+ * such a process, too, with the id CLIENT_OUTSIDE, and so has the application, OUTSIDE_APP.  While
+ * the cluster's thread runs, all calls need its lock, unless they say otherwise. */
 #pragma once
 
 #include <stdbool.h>
@@ -15,6 +15,7 @@
 #include "runtime/program/host.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/process.h"
+#include "systems/network/outside.h"
 #include "systems/node/config.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
@@ -34,7 +35,9 @@ struct members {
     char shared[300];       /* $SHARED_DIR */
     int exec_pipe[2];       /* `ringleader exec` writes a struct member_exec_notice into it */
     struct process outside; /* pid 0: there is no outside client */
-    struct member_requests told[CLIENTS_MAX];
+    struct process app;
+    uint8_t app_entry; /* its {host}; the owner sets it before the start */
+    struct member_requests told[SANDBOXES_MAX];
 };
 
 /* Sets up a zeroed struct, and the host with it.  Nothing runs yet. */
@@ -50,6 +53,9 @@ enum err members_make_shared(struct members *self, struct err_info *info);
 /* If the user wants the logs kept, has each member's stderr appended to a file in their folder.
  * ERR_WRITE. */
 enum err members_keep_logs(struct members *self, struct err_info *info);
+
+/* Returns the process of any sandbox. */
+struct process *members_process(struct members *self, uint8_t id);
 
 /* Sends a request to the first process of a member, or of CLIENT_OUTSIDE. */
 void members_send(struct members *self, uint8_t id, const char *line);
@@ -74,8 +80,8 @@ void members_close(struct members *self);
  * started.  ERR_USAGE: the command line is to blame, and the run must end instead. */
 enum err members_take_exit(struct members *self, uint8_t id, bool is_ready, struct err_info *info);
 
-/* Freezes the members that are paused, or all processes with `all`, and thaws the others. */
-void members_freeze(struct members *self, bool all);
+/* Freezes or thaws all processes in a sandbox that runs. */
+void members_freeze(struct members *self, uint8_t id, bool is_frozen);
 
 /* Tells a member of the fault of its disk.  Call it at the start of each life. */
 void members_send_disk(struct members *self, uint8_t id);

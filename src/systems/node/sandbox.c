@@ -18,6 +18,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "systems/network/netlink.h"
+#include "systems/subject/trace/app.h"
 #include "systems/subject/trace/writes.h"
 
 #ifdef __linux__
@@ -221,7 +222,8 @@ static bool add_neighbour(int fd, uint8_t other) {
 /* Enters the Ethernet addresses of all other sandboxes for good.  ARP needs both directions, and so
  * would turn a one-way cut into a whole one. */
 static bool add_neighbours(int fd, uint8_t node, uint8_t nodes) {
-    bool good = node == SANDBOX_OUTSIDE || add_neighbour(fd, SANDBOX_OUTSIDE);
+    bool good =
+        node >= nodes || (add_neighbour(fd, SANDBOX_OUTSIDE) && add_neighbour(fd, SANDBOX_APP));
     for (uint8_t other = 0; good && other < nodes; other++)
         good = other == node || add_neighbour(fd, other);
     return good;
@@ -409,11 +411,14 @@ static bool write_hosts(uint8_t nodes) {
     for (uint8_t node = 0; node < nodes; node++)
         text_addf(&lines, "%s %s\n", sandbox_address(node).data, node_name(node));
     text_addf(&lines, "%s " OUTSIDE_NAME "\n", sandbox_address(SANDBOX_OUTSIDE).data);
+    text_addf(&lines, "%s " APP_NAME "\n", sandbox_address(SANDBOX_APP).data);
     return write_file("/run/hosts", lines.data);
 }
 
 bool sandbox_name_hosts(uint8_t node, uint8_t nodes) {
-    const char *name = node == SANDBOX_OUTSIDE ? OUTSIDE_NAME : node_name(node);
+    const char *name = node == SANDBOX_OUTSIDE ? OUTSIDE_NAME
+                       : node == SANDBOX_APP   ? APP_NAME
+                                               : node_name(node);
     return write_hosts(nodes) && mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
            sethostname(name, strlen(name)) == 0;
 }

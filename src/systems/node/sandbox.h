@@ -16,6 +16,7 @@
 
 enum { SANDBOX_MTU_BYTES = 9000 }; /* most messages are one packet */
 enum { SANDBOX_OUTSIDE = 99 };     /* in the place of a node: the outside client, at 100 */
+enum { SANDBOX_APP = 100 };        /* likewise the user's application */
 
 enum { SANDBOX_FRAME_BYTES = 14 + SANDBOX_MTU_BYTES }; /* with the Ethernet header */
 

@@ -17,6 +17,7 @@
 #include "systems/node/query.h"
 #include "systems/node/state_failure.h"
 #include "systems/subject/trace/setup.h"
+#include "systems/workload/application.h"
 #include "systems/workload/service.h"
 #include "systems/node/settings_query.h"
 #include "systems/workload/workload.h"
@@ -31,6 +32,7 @@ void startup_init(struct startup *self, struct host *host, struct actions *actio
         .actions = actions,
         .workload = workload,
         .service = service,
+        .application.host = host,
         .limit_us = header_start_us(header),
         .owes_switchover = system_setup(header)->moves_first_leader,
     };
@@ -118,6 +120,12 @@ static uint8_t describe_system(const struct startup *self, bool has_begun, struc
     if (self->settings.until_us != 0 && !self->settings.is_over) {
         text_addf(out, "%s has not told its settings", node_name(self->settings.node));
         return self->settings.node;
+    }
+
+    if (has_formed(self) && workload_has_started(self->workload) &&
+        self->application.stage != APPLICATION_UNWANTED) {
+        application_describe_start(&self->application, out);
+        return NODE_NONE;
     }
 
     if (has_formed(self))
@@ -219,17 +227,29 @@ static bool system_has_started(struct startup *self) {
     return false;
 }
 
+/* The last step of the start, while the cluster serves. */
+static enum err await_application(struct startup *self, struct err_info *info) {
+    struct ring *ring = &self->host->sim.ring;
+    self->is_ready = application_await(&self->application, self->first_leader.node);
+    if (self->is_ready)
+        ring_emit_node(ring, EVENT_READY, NODE_NONE);
+    if (self->is_ready || self->limit_us == TIME_NEVER)
+        return ERR_NONE;
+
+    self->limit_us = ring->now_us + header_start_us(&self->host->header);
+    return application_check_start(&self->application, info);
+}
+
 /* Emits READY once the cluster has started: it has formed, and writes succeed.  If that has not
- * come by self->limit_us, it reports an error, once. */
-static void check_ready(struct startup *self) {
+ * come by self->limit_us, it reports an error, once.  An application has a limit of its own. */
+static enum err check_ready(struct startup *self, struct err_info *info) {
     struct ring *ring = &self->host->sim.ring;
     struct text text = text_local(EVENT_TEXT_BYTES);
     startup_follow_leader(self);
-    self->is_ready = !awaits_switchover(self) && system_has_started(self);
-    if (self->is_ready)
-        ring_emit_node(ring, EVENT_READY, NODE_NONE);
-    if (self->is_ready || ring->now_us < self->limit_us)
-        return;
+    if (!awaits_switchover(self) && system_has_started(self))
+        return await_application(self, info);
+    if (ring->now_us < self->limit_us)
+        return ERR_NONE;
 
     text_addf(&text, "the cluster has not started within %s: ", short_seconds(self->limit_us).data);
     describe_with_log(self, &text);
@@ -238,6 +258,7 @@ static void check_ready(struct startup *self) {
         host_missed_limit(self->host, ring->now_us);
     host_error(self->host, NODE_NONE, text.data);
     self->limit_us = TIME_NEVER;
+    return ERR_NONE;
 }
 
 /* Holds the store of a service to the limit, and then lets the service do what is due. */
@@ -264,7 +285,5 @@ enum err startup_tick(struct startup *self, struct err_info *info) {
     if (self->service != NULL)
         return tick_service(self, info);
 
-    if (!self->is_ready)
-        check_ready(self);
-    return ERR_NONE;
+    return self->is_ready ? ERR_NONE : check_ready(self, info);
 }

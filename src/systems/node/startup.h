@@ -1,6 +1,7 @@
 /* Decides when a cluster has started, and tells what holds it up until then.
  *
  * A real system has started once every member has a role, a leader has lasted, and writes succeed.
+ * Then its application is started, if it has one, and has to be served.
  * A service decides that itself.  All calls need the cluster's lock; times are cluster time. */
 #pragma once
 
@@ -14,6 +15,7 @@
 #include "systems/node/actions.h"
 #include "systems/node/first_leader.h"
 #include "systems/node/state_failure.h"
+#include "systems/workload/application.h"
 #include "systems/workload/service.h"
 #include "systems/node/settings_query.h"
 #include "systems/workload/workload.h"
@@ -23,6 +25,7 @@ struct startup {
     struct actions *actions;
     const struct workload *workload;
     struct service *service; /* NULL for a real system */
+    struct application application;
 
     bool is_ready;    /* EVENT_READY was emitted */
     int64_t limit_us; /* it is ready by then, or that is an error; TIME_NEVER */
@@ -57,5 +60,6 @@ void startup_describe(const struct startup *self, bool has_begun, struct text *o
 bool startup_is_broken(const struct startup *self);
 
 /* Call it ten times a second, also after the start.  It emits EVENT_READY, or an error once the
- * limit has passed.  ERR_USAGE: a service cannot be judged, and the run must end. */
+ * limit has passed.  ERR_USAGE: a service or an application cannot be judged, and the run must end.
+ */
 enum err startup_tick(struct startup *self, struct err_info *info);

@@ -19,6 +19,7 @@
 #include "core/trace/event.h"
 #include "runtime/program/process.h"
 #include "runtime/threads/buffer.h"
+#include "runtime/threads/sys.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/work.h"
 #include "systems/workload/patterns.h"
@@ -107,6 +108,7 @@ static void on_match(struct copy_output *self, enum work_kind kind, const char *
     text_copy(held->line, sizeof held->line, line);
     held->printed_us = self->written_us;
     held->count++;
+    self->matched_us = self->written_us;
 
     if (kind != WORK_PIECE) {
         release_all(self);
@@ -213,4 +215,17 @@ void copy_output_exit(struct copy_output *self, int status, int64_t now_us, bool
     self->tail_bytes = 0;
     if (!is_expected)
         self->report("exit ", text_temp("%d %" PRId64 " %s", status, now_us, words.data));
+}
+
+/* ---- for the reader of the reports ---- */
+
+int64_t copy_output_take_number(const char **at) {
+    char *end;
+    const int64_t number = strtoll(*at, &end, 10);
+    *at = end + (*end == ' ');
+    return number;
+}
+
+int64_t copy_output_cluster_us(int64_t real_us, int64_t now_us) {
+    return time_max(now_us - time_max(sys_real_ns() / 1000 - real_us, 0), 0);
 }

@@ -31,7 +31,8 @@ struct copy_output {
     /* What is read next has been printed at this time.  The owner sets it whenever it lets a write
      * of the service go on, so that a line is timed within its write() however late it is read. */
     int64_t written_us;
-    int64_t clock_us; /* of the last `clock` */
+    int64_t clock_us;   /* of the last `clock` */
+    int64_t matched_us; /* when a pattern has last matched */
 
     /* Of lines that come in quick succession, only the last is reported. */
     struct held_line {
@@ -55,3 +56,8 @@ bool copy_output_read(struct copy_output *self, int64_t now_us, bool is_frozen);
 
 /* The service has ended with this status.  Handles its last output, and reports that. */
 void copy_output_exit(struct copy_output *self, int status, int64_t now_us, bool is_expected);
+
+/* For ringleader, which reads these lines: takes a number and the blank after it. */
+int64_t copy_output_take_number(const char **at);
+/* Returns the cluster time at a TIME that has just passed.  now_us is the present cluster time. */
+int64_t copy_output_cluster_us(int64_t real_us, int64_t now_us);

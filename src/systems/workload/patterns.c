@@ -125,3 +125,16 @@ bool patterns_match(struct patterns *self, const char *line, enum work_kind *kin
 
     return false;
 }
+
+enum err patterns_check(const char *const sources[PATTERN_KINDS], struct err_info *info) {
+    struct patterns *patterns;
+    enum work_kind kind;
+    struct text lock = text_local(EVENT_WORD_BYTES);
+    const enum err err = patterns_open(sources, &patterns, info);
+    const bool matches_all = err == ERR_NONE && patterns_match(patterns, "", &kind, &lock);
+    patterns_close(patterns);
+    if (matches_all)
+        return err_describe(info, ERR_USAGE, "%s `%.100s` matches even an empty line",
+                            patterns_option(kind), sources[kind]);
+    return err;
+}

@@ -19,6 +19,8 @@ struct patterns;
  * NULL after an error: ERR_USAGE with the option and the place of the mistake, or ERR_NO_MEMORY. */
 enum err patterns_open(const char *const sources[PATTERN_KINDS], struct patterns **out,
                        struct err_info *info);
+/* Returns the errors of that, and ERR_USAGE for a pattern that matches even an empty line. */
+enum err patterns_check(const char *const sources[PATTERN_KINDS], struct err_info *info);
 /* NULL is allowed. */
 void patterns_close(struct patterns *self);
 

@@ -9,8 +9,6 @@
  * until every running copy has reported all that it printed before. */
 #include "systems/workload/service.h"
 
-#include <ctype.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/error.h"
@@ -33,7 +31,9 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
+#include "systems/workload/copy_output.h"
 #include "systems/workload/patterns.h"
+#include "systems/workload/repeats.h"
 
 #define ALONE_US (8 * US_PER_S)     /* the first copy may need the others, or be slow to start */
 #define NO_MATCH_US (30 * US_PER_S) /* without --set patience, no line is waited for any longer */
@@ -179,20 +179,6 @@ static void update_roles(struct service *self) {
 
 /* ---- lines ---- */
 
-/* Reads a number and the blank after it. */
-static int64_t take_number(const char **at) {
-    char *end;
-    const int64_t number = strtoll(*at, &end, 10);
-    *at = end + (*end == ' ');
-    return number;
-}
-
-/* Returns the cluster time at a real time that has just passed. */
-static int64_t cluster_us(const struct service *self, int64_t real_us) {
-    const int64_t now_us = ring_of(self)->now_us;
-    return time_max(now_us - time_max(sys_real_ns() / 1000 - real_us, 0), 0);
-}
-
 static void enqueue(struct service *self, const struct event *event) {
     const int64_t printed_us = system_event(event)->printed_us;
     int at = self->queued++;
@@ -205,9 +191,9 @@ static void on_work(struct service *self, uint8_t node, const char *at) {
     struct event event;
     struct system_event *own = system_event(&event);
     system_event_make(&event, 0, SYSTEM_EVENT_WORK, node);
-    own->work_kind = (uint8_t)((uint64_t)take_number(&at) % PATTERN_KINDS);
-    own->printed_us = take_number(&at);
-    own->merged_lines = (uint32_t)take_number(&at);
+    own->work_kind = (uint8_t)((uint64_t)copy_output_take_number(&at) % PATTERN_KINDS);
+    own->printed_us = copy_output_take_number(&at);
+    own->merged_lines = (uint32_t)copy_output_take_number(&at);
 
     const size_t length = strcspn(at, "\t");
     struct text lock = text_in(event.own_name, sizeof event.own_name);
@@ -219,18 +205,15 @@ static void on_work(struct service *self, uint8_t node, const char *at) {
 static void on_ended(struct service *self, uint8_t node, const char *at) {
     struct event event;
     system_event_make(&event, 0, SYSTEM_EVENT_EXIT, node);
-    system_event(&event)->exit_status = (uint8_t)take_number(&at);
-    system_event(&event)->printed_us = take_number(&at);
+    system_event(&event)->exit_status = (uint8_t)copy_output_take_number(&at);
+    system_event(&event)->printed_us = copy_output_take_number(&at);
     text_copy(event.own_text, sizeof event.own_text, at);
     enqueue(self, &event);
 }
 
 /* Keeps the last lines for a message, and counts how often the same one comes. */
 static void on_said(struct service *self, const char *line) {
-    uint64_t shape = 0;
-    for (const char *at = line; *at != '\0'; at++)
-        shape = isdigit((unsigned char)*at) ? shape : shape * 31 + (unsigned char)*at;
-
+    const uint64_t shape = repeats_shape(line);
     if (shape != self->shape) {
         self->shape = shape;
         self->repeats = 0;
@@ -247,8 +230,9 @@ static void on_unanswered(struct service *self, uint8_t node, const char *since)
     struct event event;
     system_event_make(&event, ring_of(self)->now_us, SYSTEM_EVENT_UNANSWERED, node);
     event.ended = since == NULL;
-    event.span_from_us =
-        since != NULL ? cluster_us(self, take_number(&since)) : self->work.copy[node].unanswered_us;
+    event.span_from_us = since != NULL
+                             ? copy_output_cluster_us(copy_output_take_number(&since), event.t_us)
+                             : self->work.copy[node].unanswered_us;
     if (event.span_from_us == TIME_NEVER)
         return;
 
@@ -261,7 +245,7 @@ bool service_take_line(struct service *self, uint8_t node, const char *line) {
     rest += *rest == ' ';
 
     if (text_starts(line, "clock "))
-        self->copy[node].clock_real_us = take_number(&rest);
+        self->copy[node].clock_real_us = copy_output_take_number(&rest);
     else if (text_starts(line, "work "))
         on_work(self, node, rest);
     else if (text_starts(line, "exit "))
@@ -333,8 +317,9 @@ bool service_emit_line(struct service *self) {
     struct system_event *own = system_event(&event);
     memmove(self->queue, self->queue + 1, (size_t)--self->queued * sizeof *self->queue);
     /* Their order is kept even where cluster time has stood still. */
-    self->printed_us =
-        time_min(time_max(cluster_us(self, own->printed_us), self->printed_us + 1), ring->now_us);
+    self->printed_us = time_min(
+        time_max(copy_output_cluster_us(own->printed_us, ring->now_us), self->printed_us + 1),
+        ring->now_us);
     own->printed_us = self->printed_us;
     event.t_us = ring->now_us;
 
@@ -469,7 +454,7 @@ static enum err check_start(const struct service *self, struct err_info *info) {
             info, ERR_USAGE,
             "%s work by turns, before any fault. Either the lock does not keep them "
             "apart, or --works matches what a waiting copy prints, too, or they "
-            "take turns with one job each: then give --begins and --ends instead",
+            "take turns with one job each: then give --begins and --ends instead. " APP_HINT,
             short_names(workers).data);
     if (!has_worked(self) || now_us < time_plus(self->work.lock[0].first_us, limit_us))
         return ERR_NONE;

@@ -50,26 +50,34 @@ static void draw_legend(const struct scene *scene, struct rect rect) {
     }
 }
 
+int bars_count(const struct bars *self) {
+    return set_count(self->nodes) + (self->extra_name != NULL);
+}
+
 void bars_draw(const struct scene *scene, struct rect rect) {
-    enum { NAME_COLS = 2, COUNT_COLS = 32, WITH_COUNTS_COLS_MIN = 70 };
+    enum { COUNT_COLS = 32, WITH_COUNTS_COLS_MIN = 70 };
     const struct bars *bars = &scene->bars;
+    const int name_cols = 1 + (bars->extra_name != NULL ? text_columns(bars->extra_name) : 1);
     const bool has_counts = bars->total.text[0] != '\0' && rect.cols >= WITH_COUNTS_COLS_MIN;
-    const int bar_cols = rect.cols - NAME_COLS - (has_counts ? COUNT_COLS : 0);
+    const int bar_cols = rect.cols - name_cols - (has_counts ? COUNT_COLS : 0);
     int row = 0;
-    if (rect.rows > set_count(bars->nodes)) {
+    if (rect.rows > bars_count(bars)) {
         draw_legend(scene, rect);
         row++;
     }
 
-    for (uint8_t node = 0; node < scene->view->nodes && row < rect.rows; node++) {
-        if (!set_has(bars->nodes, node))
+    /* In a list, each node's row has its bar. */
+    for (uint8_t node = scene->stage.fits ? 0 : BAR_EXTRA; node < BARS_MAX && row < rect.rows;
+         node++) {
+        if (node == BAR_EXTRA ? bars->extra_name == NULL : !set_has(bars->nodes, node))
             continue;
 
-        cells_text(scene->cells, rect, row, 0, STYLE_TITLE, node_name(node));
+        cells_text(scene->cells, rect, row, 0, STYLE_TITLE,
+                   node == BAR_EXTRA ? bars->extra_name : node_name(node));
         bars_draw_one(scene, node,
-                      (struct rect){ rect.row + row, rect.col + NAME_COLS, 1, bar_cols });
+                      (struct rect){ rect.row + row, rect.col + name_cols, 1, bar_cols });
         if (has_counts)
-            draw_text_cut(scene->cells, rect, row, NAME_COLS + bar_cols + 1, COUNT_COLS - 1,
+            draw_text_cut(scene->cells, rect, row, name_cols + bar_cols + 1, COUNT_COLS - 1,
                           bars->count[node].style, bars->count[node].text);
         row++;
     }

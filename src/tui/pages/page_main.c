@@ -200,6 +200,7 @@ static void draw_scene(const struct scene *self) {
     const enum style style = describe_headline(self, &headline);
 
     main_numbers_draw(self, self->numbers);
+    bars_draw(self, self->bar_rows);
     if (!stage->fits) {
         draw_list(self, headline.data, style);
         return;
@@ -224,8 +225,6 @@ static void draw_scene(const struct scene *self) {
         main_ring_draw_messages(self);
     for (uint8_t node = 0; node < self->view->nodes; node++)
         panel_draw(self, node);
-
-    bars_draw(self, self->bar_rows);
 }
 
 /* ---- two worlds ---- */

@@ -25,7 +25,7 @@ static void divide_rows(struct scene *out, struct rect rect) {
     enum { ROOMY_ROWS = 22 }; /* with fewer, the story needs the row of the bars' legend */
     const uint8_t nodes = out->view->nodes;
     const bool is_roomy = rect.rows >= ROOMY_ROWS;
-    int bars = set_is_empty(out->bars.nodes) ? 0 : set_count(out->bars.nodes) + is_roomy;
+    int bars = bars_count(&out->bars) == 0 ? 0 : bars_count(&out->bars) + is_roomy;
     int numbers = out->d->second == NULL && rect.rows > nodes + 1 &&
                   (is_roomy || !dashboard_shows_lesson(out->d));
 
@@ -37,7 +37,7 @@ static void divide_rows(struct scene *out, struct rect rect) {
 
     /* In a list, each node's row has its bar. */
     if (!out->stage.fits)
-        bars = 0;
+        bars = out->bars.extra_name != NULL && rect.rows > nodes + 1 + numbers;
 
     out->rect = (struct rect){ rect.row, rect.col, rect.rows - bars - numbers, rect.cols };
     out->bar_rows = (struct rect){ rect.row + out->rect.rows, rect.col, bars, rect.cols };

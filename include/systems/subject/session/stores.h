@@ -12,7 +12,6 @@
 #define SERVICE_COPIES SYSTEM_NODES
 #define SERVICE_FAILOVER_US (10 * US_PER_S)
 
-struct system_config;
 struct system_file;
 
 /* Checks that a service has its command, its store and its patterns.  ERR_USAGE. */
@@ -33,7 +32,3 @@ extern const char *const stores_usual[];
  * installs it to `install`, and the names of the variables that a service gets to `variables`. */
 void stores_describe(const char *name, struct text *version, struct text *install,
                      struct text *variables);
-
-/* Fills in how the copies find their store. */
-void stores_configure(const struct system_file *file, const struct trace_header *header,
-                      struct system_config *config);

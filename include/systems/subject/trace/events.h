@@ -26,6 +26,9 @@ enum system_event_kind {
     SYSTEM_EVENT_WORK,
     SYSTEM_EVENT_EXIT,
     SYSTEM_EVENT_UNANSWERED,
+    SYSTEM_EVENT_APP_SERVED,
+    SYSTEM_EVENT_APP_UNSERVED,
+    SYSTEM_EVENT_APP_EXIT,
     SYSTEM_EVENT_NONE /* one of enum event_kind */
 };
 extern const struct event_info system_events[SYSTEM_EVENT_NONE + 1];
@@ -59,13 +62,14 @@ extern const char *const fence_action_words[FENCE_ACTION_COUNT];
  *   own_text  EXEC: what runs, as a shell would take it.  WORK: how the line begins.  EXIT ACTION
  *             MANAGER SERVER: its last words, or the reason.  SEARCHED: the line that was found.
  *             SETTING: NAME=VALUE
+ *             APP_EXIT: its last words.  APP_UNSERVED: the error that keeps coming
  *   own_name  WORK: the lock, which is what the named groups have matched.  ACTION: its name
  */
 struct system_event {
     union {
         int64_t asked_us;         /* SERVED, unless lost: when its last write was asked for */
         int64_t checked_until_us; /* READ: the writes up to then were checked */
-        int64_t printed_us;       /* WORK EXIT: when it happened, shortly before t_us */
+        int64_t printed_us;       /* WORK EXIT APP_*: when it happened, shortly before t_us */
         uint32_t action_status;   /* ACTION MANAGER SERVER: as a shell reports an exit */
     };
     union {
@@ -77,14 +81,15 @@ struct system_event {
     };
     union {
         struct node_set readers; /* READ: the nodes whose clients have read */
-        uint8_t server;          /* STALE: the node that answered the reads, or NODE_NONE */
+        uint8_t server;          /* STALE: it answered.  APP_UNSERVED: it is awaited.  NODE_NONE */
         uint8_t fenced_by;       /* FENCE: the node that has asked for it */
     };
     union {
         bool is_lost;             /* SERVED: these writes, which were reported before, are lost */
+        bool is_of_request;       /* APP_UNSERVED: the error is that of --request */
         uint8_t work_kind;        /* WORK: enum work_kind */
         uint8_t impact;           /* IMPACT: enum impact */
-        uint8_t exit_status;      /* EXIT: as a shell reports it */
+        uint8_t exit_status;      /* EXIT APP_EXIT: as a shell reports it */
         uint8_t search_result;    /* SEARCHED: enum search_result */
         uint8_t setting_source;   /* SETTING: enum setting_source */
         uint8_t action_stage;     /* ACTION: enum action_stage */

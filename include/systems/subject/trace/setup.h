@@ -12,8 +12,9 @@
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/component.h"
 
-enum { PATTERN_BYTES = 200, REMEDY_BYTES = 128, LOG_FOLDER_BYTES = 512 };
+enum { PATTERN_BYTES = 200, REMEDY_BYTES = 256, LOG_FOLDER_BYTES = 512 };
 #define STALE_ANY_US LIMIT_ZERO_US
+#define APP_HINT "An application without a lock is given with --app (ringleader help applications)"
 
 /* The failures for which a system's file can name a remedy. */
 enum remedy_case {
@@ -21,6 +22,8 @@ enum remedy_case {
     REMEDY_LOST_ON_RESTART, /* writes were lost although no other node took over */
     REMEDY_SPLIT_BRAIN,
     REMEDY_DOWNTIME,
+    REMEDY_APP_WAITS, /* these two are whole sentences */
+    REMEDY_APP_ERRORS,
     REMEDY_COUNT
 };
 
@@ -49,6 +52,12 @@ struct system_setup {
     char component[COMPONENT_COUNT][NAME_BYTES]; /* a part of each one's command line, or "" */
     bool has_fencing;                            /* its nodes can switch each other off and on */
     char remedy[REMEDY_COUNT][REMEDY_BYTES];     /* "see `appendonly`", or "" */
+
+    /* Only with an application (assets/manual/applications.md), which has `works` and `idle_us`,
+     * too.  Its commands are for a shell, and not in the trace. */
+    bool has_app;
+    int64_t app_patience_us; /* --set patience, which a trace otherwise lacks; or 0 */
+    char app[PROGRAM_BYTES], request[PROGRAM_BYTES];
 
     /* Only for a service (assets/manual/locks.md), whose store `system` and `title` describe. */
     char works[PATTERN_BYTES], begins[PATTERN_BYTES], ends[PATTERN_BYTES]; /* PCRE2, or "" */

@@ -9,6 +9,7 @@
 #include "core/trace/subject.h"
 #include "core/trace/subject_trace.h"
 #include "systems/subject/trace/action.h"
+#include "systems/subject/trace/app.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/packet_rules.h"
@@ -42,6 +43,7 @@ struct system_state {
     struct log_search log_search;
     struct server_settings settings;
     struct last_call last_call;
+    struct app app;
     struct work work; /* only of a service */
 };
 OWN_FITS(struct system_state, struct state);

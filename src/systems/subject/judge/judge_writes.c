@@ -18,6 +18,7 @@
 #include "core/trace/property.h"
 #include "core/trace/state.h"
 #include "core/trace/summary.h"
+#include "systems/subject/judge/judge_app.h"
 #include "systems/subject/judge/judges.h"
 #include "systems/subject/judge/properties.h"
 #include "systems/subject/trace/events.h"
@@ -113,6 +114,8 @@ static struct timed_failure span_of_stale_reads(const struct monitor *monitor) {
 }
 
 static struct timed_failure span(const struct monitor *monitor, const struct event *violation) {
+    if (violation->property == PROPERTY_A1)
+        return judge_app_span(monitor);
     if (violation->property == PROPERTY_R1)
         return span_of_stale_reads(monitor);
     if (violation->property != PROPERTY_S2 || !goes_by_writers(monitor))
@@ -155,7 +158,8 @@ int64_t judge_reading_due_us(const struct monitor *monitor) {
 }
 
 static int64_t open_us(const struct monitor *monitor, int64_t asked_us) {
-    return time_max(judge_programs_open_us(monitor, asked_us), judge_reading_due_us(monitor));
+    return time_max(judge_programs_open_us(monitor, asked_us),
+                    time_max(judge_reading_due_us(monitor), judge_app_open_us(monitor, asked_us)));
 }
 
 static const struct own_reason no_client = {
@@ -175,6 +179,12 @@ static const struct own_reason no_lookup = {
     .forbids_pass = true,
 };
 
+static const struct own_reason app_not_back = {
+    .words = "the run ended before its time was up",
+    .forbids_pass = true,
+    .doubt = "your application was not back yet when the run ended",
+};
+
 static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
     const struct system_state *own = system_state(&monitor->state);
     const bool limits_stale = system_setup(&monitor->header)->max_stale_us > 0;
@@ -186,6 +196,9 @@ static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
     if (!state_is_ready(&monitor->state)) {
         out.why[PROPERTY_S2] = UNJUDGED_NOT;
         out.why[PROPERTY_W1] = UNJUDGED_UNSTARTED;
+    } else if (judge_app_is_undecided(monitor, now_us)) {
+        out.why[PROPERTY_A1] = UNJUDGED_OWN;
+        out.own = &app_not_back;
     } else if (!own->has_clients) {
         out.why[PROPERTY_S2] = UNJUDGED_NOT;
         out.why[PROPERTY_W1] = UNJUDGED_OWN;
@@ -208,6 +221,8 @@ static bool describe_breach(enum property property, const struct summary *summar
         summary_describe_writes(summary, out);
     else if (property == PROPERTY_W1)
         text_add(out, "acknowledged writes were lost");
+    else if (property == PROPERTY_A1)
+        judge_app_describe(&summary->app, out);
     else if (property == PROPERTY_R1)
         text_add(out, "reads were stale for longer than the limit");
     else

@@ -23,6 +23,8 @@ struct system_monitor {
     struct stale_stretch too_stale; /* the longest over `max-stale` since the last READ; or zero */
     int64_t reported_stale_us;      /* when the last such stretch that was reported ended */
 
+    uint64_t long_app_outage, overdue_app_outage; /* the numbers of the last that were reported */
+
     uint32_t reported_overlap[WORK_LOCKS_MAX]; /* the number of the last one of each lock */
 };
 OWN_FITS(struct system_monitor, struct monitor);

@@ -1,7 +1,8 @@
-/* The rows of the properties that judge_writes.c checks. */
+/* The rows of the properties that judge_writes.c and judge_app.c check. */
 #include "systems/subject/judge/properties.h"
 
 #include "core/trace/property.h"
+#include "systems/subject/judge/judge_app.h"
 #include "systems/subject/judge/judge_writes.h"
 
 const struct property_info system_properties[] = {
@@ -11,6 +12,8 @@ const struct property_info system_properties[] = {
     { "R1", "fresh-reads", "fresh reads", "reads are stale",
       "with `max-stale`: no client has stale reads for longer than that", ON_REQUEST,
       judge_fresh_reads },
+    { "A1", "application", "application", "app is not served",
+      "with --app: the application is served again in time", ON_REQUEST | IS_LIVENESS, judge_app },
     { 0 },
 };
 

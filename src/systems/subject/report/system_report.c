@@ -22,6 +22,7 @@
 #include "report/timeline.h"
 #include "runtime/io/writer.h"
 #include "systems/subject/judge/properties.h"
+#include "systems/subject/report/app_report.h"
 #include "systems/subject/report/sandbox_report.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/trace/client_summary.h"
@@ -98,6 +99,11 @@ static void explain_settings(const struct system_setup *setup, const char *meani
     meaning[SETTING_MAX_STALE] = "The test fails if a client has stale reads for longer than this.";
     meaning[SETTING_MAX_LOST] = "The test fails if more acknowledged writes are lost than this.";
 
+    meaning[SETTING_APP] = "The application that ran outside the cluster.";
+    meaning[SETTING_WORKS] = "The application was served whenever it printed such a line.";
+    meaning[SETTING_REQUEST] = "The application was served whenever this command succeeded.";
+    meaning[SETTING_IDLE] = "A longer time without being served was an outage of the application.";
+
     meaning[SETTING_TIMEOUTS] =
         setup->config_paths[0] != '\0'
             ? "This holds only for those that the configuration does not set."
@@ -130,6 +136,8 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
     if (setup->system[0] == '\0' && setup->state[0] == '\0')
         phrases->unrepeatable =
             "A trace does not have the --state and --client commands of this service.";
+    if (setup->has_app && setup->app[0] == '\0')
+        phrases->unrepeatable = "A trace does not have the --app and --request commands.";
 }
 
 /* ---- sections ---- */
@@ -190,6 +198,8 @@ static bool record_event(struct run_record *record, const struct event *event) {
         return true;
     }
 
+    if (kind == SYSTEM_EVENT_APP_SERVED || kind == SYSTEM_EVENT_APP_UNSERVED)
+        app_report_update_lane(record);
     return sandbox_record_event(record, event);
 }
 
@@ -235,6 +245,11 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
     }
 }
 
+static void explain(const struct ended_run *run, struct text *out) {
+    const struct system_state *state = run->own_state;
+    app_report_describe(&state->app, run->header, run->violated == PROPERTY_A1, out);
+}
+
 static const char *remedy(const struct ended_run *run, enum property violated) {
     const struct system_setup *setup = system_setup(run->header);
     const char *on_restart = setup->remedy[REMEDY_LOST_ON_RESTART];
@@ -250,6 +265,8 @@ static const char *remedy(const struct ended_run *run, enum property violated) {
 }
 
 static void write_result(const struct ended_run *run, struct writer *out) {
+    const struct system_state *state = run->own_state;
+    app_report_write(&state->app, out);
     sandbox_write_setup(run->header, out);
     configuration_write(run, out);
     if (!system_setup(run->header)->has_clients)
@@ -275,6 +292,7 @@ const struct subject_report system_report = {
     .caption = sandbox_caption,
     .record_event = record_event,
     .describe_result = describe_result,
+    .explain = explain,
     .remedy = remedy,
     .write_result = write_result,
 };

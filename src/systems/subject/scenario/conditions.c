@@ -15,6 +15,7 @@
 #include "systems/subject/scenario/watch.h"
 #include "systems/subject/scenario/workload.h"
 #include "systems/subject/trace/action.h"
+#include "systems/subject/trace/app.h"
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/setup.h"
@@ -206,9 +207,21 @@ static const struct condition_judge action_judge = {
     .explain = explain_action,
 };
 
+/* ---- the application ---- */
+
+static bool app_has_settled(const struct condition_query *query, struct condition_watch *watch) {
+    const struct system_state *own = system_state(query->state);
+    (void)watch;
+    return app_is_served_since(&own->app, own->writes.faulted_us) || app_is_overdue(&own->app) ||
+           !app_cluster_serves(&own->app, query->state->now_us);
+}
+
+static const struct condition_judge app_judge = { .holds = app_has_settled };
+
 /* ---- the table ---- */
 
 #define NO_FENCING "only a real system whose file has `# fencing: yes` can fence a node"
+#define NO_APP "only a real system with --app has an application"
 #define NO_ACTIONS "only a real system whose file has `# actions:` runs any"
 #define LOGS_HAVE_NO_FOR "logs have no `for`: `log` waits `within` a time, and `no log` looks back"
 
@@ -313,6 +326,16 @@ const struct condition_info system_conditions[] = {
         .traits = EXPECT_ONLY | LOOKS_BACK,
         .judge = &stale_reads_judge,
     },
+    [SYSTEM_CONDITION_APP_SETTLED] = {
+        .words = "app settled",
+        .syntax = "app settled",
+        .help = "the application was served since the last fault, or its time is up, or the "
+                "cluster does not serve either",
+        .shape = ARGUMENTS_NOTHING,
+        .judge = &app_judge,
+        .lag_us = 2 * WRITES_LAG_US,
+        .refusal = NO_APP,
+    },
 };
 
 bool system_condition_needs_clients(const struct condition *condition) {
@@ -329,6 +352,8 @@ const char *system_condition_unsuitable(const struct condition *condition,
         return NO_FENCING;
     if (judge == &action_judge && setup->actions[0] == '\0')
         return NO_ACTIONS;
+    if (judge == &app_judge || condition_property(condition) == PROPERTY_A1)
+        return setup->has_app ? NULL : NO_APP;
 
     if (condition_property(condition) == PROPERTY_W2)
         return header_limits_losses(run) ? NULL : "this property is checked only with `max-lost`";

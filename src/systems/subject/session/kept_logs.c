@@ -19,6 +19,7 @@
 #include "core/trace/header.h"
 #include "runtime/io/output.h"
 #include "runtime/session/log_folder.h"
+#include "systems/subject/trace/app.h"
 #include "systems/subject/trace/setup.h"
 
 /* Adds the path of the folder for this run's logs.  In the pattern, % stands for the run's name. */
@@ -36,6 +37,8 @@ static const char *next_log(DIR *folder) {
         return NULL;
 
     for (const struct dirent *file = readdir(folder); file != NULL; file = readdir(folder)) {
+        if (text_equal(file->d_name, APP_NAME ".log"))
+            return file->d_name;
         if (fnmatch("[ABCDEFGHIJ].*", file->d_name, 0) == 0 &&
             fnmatch("*.log", file->d_name, 0) == 0)
             return file->d_name;

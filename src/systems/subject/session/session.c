@@ -21,6 +21,7 @@
 #include "systems/subject/session/system_file.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/action.h"
+#include "systems/subject/trace/app.h"
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
@@ -42,7 +43,9 @@ static bool system_is_meant(const struct settings *settings) {
 }
 
 static bool service_is_meant(const struct settings *settings) {
-    return (settings->given & (SETTING_BIT(STORE) | SETTING_BIT(WORKS) | SETTING_BIT(BEGINS))) != 0;
+    const bool has_pattern = (settings->given & (SETTING_BIT(WORKS) | SETTING_BIT(BEGINS))) != 0;
+    return settings_have(settings, SETTING_STORE) ||
+           (has_pattern && (settings->given & SETTINGS_OF_APPS) == 0);
 }
 
 /* ---- setting up ---- */
@@ -135,6 +138,10 @@ static void find_unfinished(const struct state *state, struct unfinished *out) {
     const struct writes *writes = &system_state(state)->writes;
     out->busy = state_acting(state);
     out->busy_until = "the end of the action";
+
+    const struct app *app = &system_state(state)->app;
+    if (app->is_down && !app_is_overdue(app) && app_cluster_serves(app, state->now_us))
+        out->result = "your application to be served";
     if (!system_state(state)->has_clients)
         return;
 

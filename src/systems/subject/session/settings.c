@@ -80,6 +80,8 @@ static const char *const one_or_many[] = { "one", "many", NULL };
 
 #define HEADING_SYSTEM "For a real system (ringleader help systems)"
 #define HEADING_SERVICE "For a service with a lock (ringleader help locks)"
+#define HEADING_APP "For your application on a real system (ringleader help applications)"
+#define APP_IN_FILE "an application is given on the command line: ringleader ... --app COMMAND"
 #define PATTERN_IN_FILE "a pattern is given on the command line: ringleader ... --works REGEX"
 
 #define ROW(symbol) (SETTING_##symbol - SETTING_OWN)
@@ -168,6 +170,15 @@ static const struct setting_info rows[] = {
                       VALUE_PATHS, OWN(config_paths), .is_option = true, .heading = HEADING_SYSTEM,
                       .refusal = "a configuration file is named on the command line: ringleader "
                                  "... --config FILE" },
+    [ROW(APP)] = { "app", "COMMAND",
+                   "run your application outside the cluster; it is served when it prints a line "
+                   "of --works",
+                   VALUE_COMMAND, OWN(app), .is_option = true, .heading = HEADING_APP,
+                   .refusal = APP_IN_FILE, .property = "application" },
+    [ROW(REQUEST)] = { "request", "COMMAND",
+                       "instead of --works: it is served when this command succeeds beside it",
+                       VALUE_COMMAND, OWN(request), .is_option = true, .heading = HEADING_APP,
+                       .refusal = APP_IN_FILE },
     { .word = NULL },
 };
 
@@ -234,18 +245,28 @@ static void leave_out_store(struct settings *settings) {
         memset(&settings->ring, 0, sizeof settings->ring);
 }
 
+/* A trace lacks the application's command, without which its pattern would ask for a service. */
+static void leave_out_unknown_app(struct settings *settings) {
+    struct system_setup *setup = system_setup(settings);
+    if (setup->app[0] == '\0') {
+        setup->works[0] = '\0';
+        setup->idle_us = 0;
+    }
+}
+
 const struct subject_settings system_settings = {
     .rows = rows,
     .lacks = SETTINGS_OF_SERVICES,
     .usage = "real systems: -- NAME, or --state COMMAND -- START (ringleader help systems)",
     .add_default = add_default,
+    .of_run = leave_out_unknown_app,
 };
 
 const struct subject_settings service_settings = {
     .rows = rows,
     .lacks = SETTING_BIT(STATE) | SETTING_BIT(OUTSIDE_CLIENT) | SETTING_BIT(LOOKUP) |
              SETTING_BIT(MAX_STALE) | SETTING_BIT(VOTERS) | SETTING_BIT(SWITCHOVER_FIRST) |
-             SETTINGS_OF_SHAPE,
+             SETTINGS_OF_SHAPE | SETTINGS_OF_APPS,
     .usage =
         "a service with a lock: --store STORE --works REGEX -- SERVICE (ringleader help locks)",
     .of_run = leave_out_store,

@@ -14,12 +14,12 @@
 #include "runtime/io/builtin.h"
 #include "runtime/session/programs.h"
 #include "systems/adapters.h"
+#include "systems/subject/session/system_access.h"
 #include "systems/subject/session/system_file.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/workload/patterns.h"
-#include "systems/node/config.h"
 
 static const char no_store[] = "none";
 const char *const stores_usual[] = { "redis",   "etcd",      "zookeeper",  "postgres",
@@ -143,16 +143,7 @@ static enum err check_patterns(const struct programs *programs, struct err_info 
             "--begins needs --ends, the line with which the job ends or the lock is "
             "lost");
 
-    struct patterns *patterns;
-    enum work_kind kind;
-    struct text lock = text_local(EVENT_WORD_BYTES);
-    const enum err err = patterns_open(sources, &patterns, info);
-    const bool matches_all = err == ERR_NONE && patterns_match(patterns, "", &kind, &lock);
-    patterns_close(patterns);
-    if (matches_all)
-        return err_describe(info, ERR_USAGE, "%s `%.100s` matches even an empty line",
-                            patterns_option(kind), sources[kind]);
-    return err;
+    return patterns_check(sources, info);
 }
 
 enum err stores_check_options(const struct settings *settings, struct err_info *info) {
@@ -162,6 +153,7 @@ enum err stores_check_options(const struct settings *settings, struct err_info *
         struct text text = text_in(info->text, sizeof info->text);
         text_add(&text, "say where the service takes its lock, with --store: ");
         add_usual_stores(&text);
+        text_add(&text, ". " APP_HINT);
         return ERR_USAGE;
     }
 
@@ -201,21 +193,10 @@ enum err stores_add_nodes(const struct system_file *file, struct settings *setti
 
 /* ---- running it ---- */
 
-/* Adds the values of all lines "# KEY: ..." in the head, with a blank after each. */
-static void add_values(const struct system_file *file, const char *key, struct text *out) {
-    struct text begin = text_local(40);
-    text_addf(&begin, "\n# %s: ", key);
-    for (const char *at = file->head; (at = strstr(at, begin.data)) != NULL; at += begin.length) {
-        text_add_n(out, at + begin.length, strcspn(at + begin.length, "\r\n"));
-        text_add_char(out, ' ');
-    }
-}
-
 void stores_describe(const char *name, struct text *version, struct text *install,
                      struct text *variables) {
     struct programs programs = { 0 };
     text_copy(programs_setup(&programs)->system, NAME_BYTES, "not installed");
-    struct text list = text_local(2048);
     struct system_file file;
     struct err_info info;
 
@@ -225,18 +206,5 @@ void stores_describe(const char *name, struct text *version, struct text *instal
         (void)system_file_version(&file, set_of(SERVICE_COPIES), &programs, &info);
     text_add(version, programs_setup(&programs)->system);
     text_add(install, system_file_value(&file, "install").data);
-
-    add_values(&file, "variables", &list);
-    for (const char *at = list.data; *at != '\0'; at += strcspn(at, " ") + 1)
-        text_addf(variables, "%s%.*s", at > list.data ? " " : "", (int)strcspn(at, "= "), at);
-}
-
-void stores_configure(const struct system_file *file, const struct trace_header *header,
-                      struct system_config *config) {
-    struct text variables = text_in(config->variables, sizeof config->variables);
-    text_copy(config->store_name, sizeof config->store_name,
-              file->builtin != NULL ? file->builtin->name : "");
-    add_values(file, "variables", &variables);
-    if (system_setup(header)->store_nodes > 1)
-        add_values(file, "cluster-variables", &variables);
+    system_access_add_names(&file, variables);
 }

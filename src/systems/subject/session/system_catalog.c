@@ -45,13 +45,14 @@ const struct catalog system_catalog = {
     .scenarios = system_scenarios,
     .aliases = aliases,
     /* Each has its own commands and time limits, in its file. */
-    .not_inherited = SETTINGS_OF_SERVICES | SETTINGS_OF_SHAPE | SETTING_BIT(STATE) |
-                     SETTING_BIT(CLIENT) | SETTING_BIT(FAILOVER) | SETTING_BIT(OVERLAP) |
-                     SETTING_BIT(VOTERS) | SETTING_BIT(CONFIG),
+    .not_inherited = SETTINGS_OF_SERVICES | SETTINGS_OF_APPS | SETTINGS_OF_WORK |
+                     SETTINGS_OF_SHAPE | SETTING_BIT(STATE) | SETTING_BIT(CLIENT) |
+                     SETTING_BIT(FAILOVER) | SETTING_BIT(OVERLAP) | SETTING_BIT(VOTERS) |
+                     SETTING_BIT(CONFIG),
     /* Not all of ours, since systems have some of those names, too: Redis --quorum, NATS --trace.
      */
     .reserved_options =
         " --max-downtime --max-lost --set --report --format --timeouts --only --keep "
-        "--config --engine --seed --time ",
+        "--config --engine --seed --time --app --works --request ",
     .help = help,
 };

@@ -416,6 +416,8 @@ static void take_remedies(const struct system_file *file, struct system_setup *s
         [REMEDY_LOST_ON_RESTART] = "remedy lost-on-restart",
         [REMEDY_SPLIT_BRAIN] = "remedy split-brain",
         [REMEDY_DOWNTIME] = "remedy downtime",
+        [REMEDY_APP_WAITS] = "remedy app-waits",
+        [REMEDY_APP_ERRORS] = "remedy app-errors",
     };
 
     for (enum remedy_case i = 0; i < REMEDY_COUNT; i++)

@@ -32,6 +32,7 @@
 #include "systems/node/scoped_options.h"
 #include "systems/subject/session/cluster_shape.h"
 #include "systems/subject/session/settings.h"
+#include "systems/subject/session/system_access.h"
 #include "systems/subject/session/system_file.h"
 #include "systems/subject/session/system_verbs.h"
 #include "systems/subject/subjects.h"
@@ -40,6 +41,7 @@
 #include "systems/system.h"
 #include "systems/subject/session/stores.h"
 #include "systems/subject/trace/work.h"
+#include "systems/workload/patterns.h"
 
 #define SLOW_FAILOVER_US (10 * US_PER_S)
 
@@ -221,14 +223,34 @@ static enum err choose_clients(const struct system_file *file, struct settings *
 
 /* ---- settings --------------------------------------------------------------------------- */
 
-static enum err check_commands(const struct settings *settings, struct err_info *info) {
+/* Checks the options for an application, and notes whether there is one. */
+static enum err choose_app(struct settings *settings, struct err_info *info) {
+    struct system_setup *setup = system_setup(settings);
+    const bool has_request = setup->request[0] != '\0', has_works = setup->works[0] != '\0';
+    setup->has_app = setup->app[0] != '\0';
+    if (!setup->has_app && (has_request || setup->idle_us > 0))
+        return err_describe(info, ERR_USAGE, "%s needs your application: give --app COMMAND",
+                            has_request ? "--request" : "`idle`");
+    if (!setup->has_app)
+        return ERR_NONE;
+
+    if (has_request == has_works)
+        return err_describe(info, ERR_USAGE,
+                            "--app needs either --works REGEX, for a line that it prints whenever "
+                            "it was served, or --request COMMAND, which succeeds when it is");
+
+    setup->app_patience_us = settings->programs.patience_us;
+    return patterns_check((const char *[PATTERN_KINDS]){ setup->works }, info);
+}
+
+static enum err check_commands(struct settings *settings, struct err_info *info) {
     const struct system_setup *setup = system_setup(settings);
 #ifndef __linux__
     return err_describe(info, ERR_UNSUPPORTED, MEMBER_NEEDS_LINUX);
 #endif
 
-    enum err err =
-        programs_are_service(&settings->programs) ? stores_check_options(settings, info) : ERR_NONE;
+    enum err err = programs_are_service(&settings->programs) ? stores_check_options(settings, info)
+                                                             : choose_app(settings, info);
     if (err == ERR_NONE && settings->engine != ENGINE_THREADS)
         err = subject_refuse_simulation(header_of(settings).subject, info);
     if (err == ERR_NONE)
@@ -387,7 +409,8 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
                                      setup->client, setup->client, setup->client };
 
     system_file_add_path(&file, &path);
-    stores_configure(&file, header, &config);
+    if (err == ERR_NONE)
+        err = system_access_configure(&file, header, &config, info);
 
     /* The line "# ports: 6379=redis 7000=gossip" gives the protocol, or a name, for the packets
      * of each port. */

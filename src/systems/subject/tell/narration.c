@@ -14,6 +14,7 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/stale.h"
+#include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 
@@ -39,7 +40,13 @@ bool narrate_system_event(struct narration_sink *sink, const struct state *befor
                           const struct event *event) {
     struct stale_batch *untold = OWN_DATA(struct untold_reads, sink)->of_client;
     const enum system_event_kind kind = system_event_kind(event);
-    (void)before;
+    const bool was_down = system_state(before)->app.is_down;
+
+    if (!sink->is_verbose &&
+        kind == (was_down ? SYSTEM_EVENT_APP_SERVED : SYSTEM_EVENT_APP_UNSERVED))
+        sink->put_line(sink, event->t_us,
+                       was_down ? "your application is served again"
+                                : "your application is not served");
 
     if (kind == SYSTEM_EVENT_STALE && !sink->is_verbose) {
         stale_batch_add(&untold[stale_stretch_of(event).client], event);

@@ -145,6 +145,9 @@ static const char *const own_meanings[SYSTEM_EVENT_NONE + 1] = {
         "the manager decides on failovers. The node's other processes go on without it",
     [SYSTEM_EVENT_SERVER] =
         "the server is the database. It is up to its manager to notice what happens to it",
+    [SYSTEM_EVENT_APP_SERVED] = "it has printed a line of --works, or a --request has succeeded",
+    [SYSTEM_EVENT_APP_UNSERVED] = "this gap is longer than those that it had before any fault",
+    [SYSTEM_EVENT_APP_EXIT] = "it has ended by itself; ringleader never ends it for its silence",
     [SYSTEM_EVENT_READ] = "an acknowledged write that such a read does not find counts as lost",
 };
 
@@ -168,6 +171,9 @@ static const char *meaning_of(const struct event *event) {
         return event->routine ? "routine packets are sampled, about one a second on each link"
                               : NULL;
     case EVENT_VIOLATION:
+        if (event->property == PROPERTY_A1)
+            return "the application was not served for too long. Its driver has to notice a "
+                   "failover, and to find the new leader";
         if (event->property == PROPERTY_R1)
             return "reads lacked writes that had been acknowledged before. This is common when a "
                    "deposed leader goes on answering";

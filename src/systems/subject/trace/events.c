@@ -9,6 +9,7 @@
 #include "core/trace/event.h"
 #include "core/trace/fields.h"
 #include "systems/subject/trace/action.h"
+#include "systems/subject/trace/app.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/impact.h"
 #include "systems/subject/trace/log_search.h"
@@ -226,6 +227,32 @@ const struct event_info system_events[] = {
                          POSITIVE_TIME("from_us", event.span_from_us, ALWAYS),
                          FIELD("ended", BOOL, event.ended, SET)),
         .describe = work_describe_event,
+    },
+    [SYSTEM_EVENT_APP_SERVED] = {
+        .name = "app_served",
+        .traits = IS_ROUTINE,
+        .help = "the application printed a line of --works, or a --request succeeded",
+        .fields = FIELDS(POSITIVE_TIME("served_us", ours.printed_us, ALWAYS)),
+        .describe = app_describe_event,
+    },
+    [SYSTEM_EVENT_APP_UNSERVED] = {
+        .name = "app_unserved",
+        .traits = IS_ROUTINE,
+        .help = "the application is still not served, and what is seen of it",
+        .fields = FIELDS(POSITIVE_TIME("until_us", ours.printed_us, ALWAYS),
+                         FIELD("waits_on", NODE_OR_NULL, ours.server, ALWAYS),
+                         FIELD("line", TEXT, event.own_text, SET),
+                         FIELD("of_request", BOOL, ours.is_of_request, SET)),
+        .describe = app_describe_event,
+    },
+    [SYSTEM_EVENT_APP_EXIT] = {
+        .name = "app_exit",
+        .traits = OF_RING,
+        .help = "the application ended by itself, and is started again",
+        .fields = FIELDS(RANGE("status", ours.exit_status, 0, UINT8_MAX, ALWAYS),
+                         POSITIVE_TIME("exited_us", ours.printed_us, ALWAYS),
+                         FIELD("line", TEXT, event.own_text, SET)),
+        .describe = app_describe_event,
     },
 };
 #undef RECORD

@@ -9,7 +9,9 @@
 
 bool programs_are_service(const struct programs *programs) {
     const struct system_setup *setup = programs_setup(programs);
-    return setup->store[0] != '\0' || setup->works[0] != '\0' || setup->begins[0] != '\0';
+    const bool has_pattern = setup->works[0] != '\0' || setup->begins[0] != '\0';
+    const bool has_app = setup->has_app || setup->app[0] != '\0' || setup->request[0] != '\0';
+    return setup->store[0] != '\0' || (has_pattern && !has_app);
 }
 
 struct node_set header_store(const struct trace_header *header) {

@@ -7,6 +7,7 @@
 #include "core/trace/subject_trace.h"
 #include "core/trace/voters.h"
 #include "systems/subject/trace/action.h"
+#include "systems/subject/trace/app.h"
 #include "systems/subject/trace/client_summary.h"
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/component.h"
@@ -40,6 +41,7 @@ static void begin_system(struct state *state, const struct trace_header *header)
         .asked_us = TIME_NEVER,
         .checked_us = TIME_PAST,
     };
+    app_begin(state, header);
 }
 
 static void begin_service(struct state *state, const struct trace_header *header) {
@@ -120,6 +122,7 @@ static void on_node(struct state *state, const struct event *event) {
 static void fold_system(struct state *state, const struct event *event) {
     struct system_state *own = system_state(state);
     writes_event(&own->writes, event);
+    app_fold(state, event);
     last_call_event(&own->last_call, event);
     if (own->has_clients)
         stale_event(&own->stale, event);
@@ -313,6 +316,7 @@ const struct subject_trace system_trace = {
     .leaders_changed = note_claims,
     .measure = measure_writes,
     .summary_source = client_summary_source,
+    .measure_app = app_measure,
     .reflects = reflects,
     .strikes = strikes,
 };

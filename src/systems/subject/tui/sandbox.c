@@ -24,6 +24,7 @@ const struct glyph sandbox_glyphs[SYSTEM_EVENT_NONE] = {
     [SYSTEM_EVENT_STALE] = { STYLE_BAD, "✗", 8, "stale reads" },
     [SYSTEM_EVENT_LOST] = { STYLE_BAD, "✗", 9, "writes lost" },
     [SYSTEM_EVENT_EXIT] = { STYLE_WARN, "✖", 9, "exits" },
+    [SYSTEM_EVENT_APP_EXIT] = { STYLE_WARN, "✖", 9, "app exits" },
     [SYSTEM_EVENT_FENCE] = { STYLE_WARN, "»", 8, "fence" },
     [SYSTEM_EVENT_EXEC] = { STYLE_TITLE, "»", 8, "exec" },
     [SYSTEM_EVENT_SEARCHED] = { STYLE_TITLE, "»", 8, "log" },

@@ -11,7 +11,9 @@
 #include "core/trace/header.h"
 #include "core/trace/kinds.h"
 #include "core/trace/state.h"
+#include "core/trace/summary.h"
 #include "systems/adapters.h"
+#include "systems/subject/trace/app.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/writes.h"
@@ -26,6 +28,11 @@ static enum style add_headline(const struct view *view, int64_t now_us, struct t
     const int64_t stopped_us = writes_stopped_us(&system_state(view->state)->writes, now_us);
     if (stopped_us > 0 && !state_availability(view->state, now_us).are_rivals)
         text_addf(out, "WRITE OUTAGE\nfor %ld s\n", (long)(stopped_us / US_PER_S));
+
+    const struct app *app = &system_state(view->state)->app;
+    if (stopped_us == 0 && app->is_down && app->last.behind_us > WRITES_LAG_US &&
+        !state_availability(view->state, now_us).are_rivals)
+        text_addf(out, "APP OUTAGE\nfor %ld s\n", (long)(app->last.length_us / US_PER_S));
     return STYLE_BAD;
 }
 
@@ -38,11 +45,20 @@ static struct bar_count count_writes(uint64_t acknowledged, uint64_t lost) {
     return count;
 }
 
+static void add_app_status(const struct app_evidence *seen, struct strip *strip) {
+    if (seen->awaited != NODE_NONE)
+        strip_add(strip, 17, STYLE_BAD, "app waits on %s", node_name(seen->awaited));
+    else if (seen->error[0] != '\0')
+        strip_add(strip, 17, STYLE_BAD, "app: %.40s", seen->error);
+}
+
 /* Adds the counts of writes and stale reads, and for how long no write was acknowledged. */
 static void add_status(const struct view *view, int64_t now_us, struct strip *strip) {
     const struct system_state *own = system_state(view->state);
     if (system_setup(&view->header)->has_slow_timeouts)
         strip_add(strip, 12, STYLE_DIM, "--timeouts short is faster");
+    if (own->app.is_down)
+        add_app_status(&own->app.last.evidence, strip);
     if (!own->has_clients)
         return;
 
@@ -62,10 +78,36 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
 
 /* ---- the bars of writes ---- */
 
-enum { CELL_KEPT, CELL_LOST, CELL_NONE, CELL_UNKNOWN };
+enum { CELL_KEPT, CELL_LOST, CELL_NONE, CELL_UNKNOWN, CELL_UNSERVED };
+
+static int mark_app(const struct app *app, int64_t from_us, int64_t to_us) {
+    if (app_was_down(app, from_us, to_us))
+        return CELL_UNSERVED;
+    if (app->rhythm.count == 0 || to_us <= app->rhythm.first_us)
+        return CELL_NONE;
+    return from_us <= app->served_us ? CELL_KEPT : CELL_UNKNOWN;
+}
+
+static void describe_app_bar(const struct app *app, struct bars *out) {
+    struct bar_count *count = &out->count[BAR_EXTRA];
+    struct text words = text_in(count->text, sizeof count->text);
+    out->extra_name = APP_NAME;
+    out->marks[CELL_UNSERVED] = (struct bar_mark){ "░", NULL, STYLE_BAD, "app not served" };
+    count->style = app->is_down ? STYLE_BAD : STYLE_PLAIN;
+
+    if (app->rhythm.count == 0)
+        text_add(&words, "not served yet");
+    else
+        text_addf(&words, SUMMARY_APP_NAME " %s", summary_time(app->downtime_us).data);
+    if (app->exits > 0)
+        text_addf(&words, ", %s exit%s", short_count(app->exits).data, plural(app->exits));
+}
 
 static int mark_writes(const struct view *view, uint8_t node, int64_t from_us, int64_t to_us,
                        int64_t now_us) {
+    if (node == BAR_EXTRA)
+        return mark_app(&system_state(view->state)->app, from_us, to_us);
+
     const enum write_fate fate =
         writes_fate(&system_state(view->state)->writes, node, from_us, to_us);
     if (fate == WRITES_KEPT)
@@ -80,11 +122,12 @@ static int mark_writes(const struct view *view, uint8_t node, int64_t from_us, i
 static void describe_bars(const struct view *view, struct bars *out) {
     const struct writes *writes = &system_state(view->state)->writes;
     const struct kinds *kinds = &view->state->voters.kinds;
-    if (!system_setup(&view->header)->has_clients)
+    const struct system_setup *setup = system_setup(&view->header);
+    if (!setup->has_clients && !setup->has_app)
         return;
 
     *out = (struct bars){
-        .nodes = set_all(view->nodes),
+        .nodes = setup->has_clients ? set_all(view->nodes) : SET_EMPTY,
         .span_us = 60 * US_PER_S,
         .marks[CELL_KEPT] = { "━", NULL, STYLE_GOOD, "acknowledged" },
         .marks[CELL_LOST] = { "✗", NULL, STYLE_BAD, "lost" },
@@ -93,6 +136,9 @@ static void describe_bars(const struct view *view, struct bars *out) {
         .mark = mark_writes,
         .total = count_writes(writes->acknowledged, writes->lost),
     };
+
+    if (setup->has_app)
+        describe_app_bar(&system_state(view->state)->app, out);
 
     const bool by_leader = writes->span_count > 0 && writes->span[0].by_leader;
     text_format(out->title, sizeof out->title,

@@ -1,0 +1,109 @@
+/* No reason is given that was not seen. */
+#include "systems/subject/report/app_report.h"
+
+#include "core/base/node.h"
+#include "core/base/time.h"
+#include "core/trace/kinds.h"
+#include "core/trace/summary.h"
+#include "report/timeline.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+
+#define NOTABLE_US (3 * US_PER_S) /* so much longer than the cluster's outage needs a reason */
+#define SLOW_GAP_US US_PER_S
+
+static void add_wait(const struct app_outage *outage, const struct trace_header *header,
+                     struct text *out) {
+    const struct app_evidence *seen = &outage->evidence;
+    text_addf(out, "%s on its connection to %s",
+              outage->is_overdue ? "It still waits" : "It waited", node_name(seen->awaited));
+
+    if (seen->awaits_old_leader)
+        text_add(out, ", the old primary");
+    else if (set_has(header->programs.kinds.declared[KIND_PROXY], seen->awaited))
+        text_add(out, ", the proxy");
+    text_add_char(out, '.');
+}
+
+static void add_reason(const struct app_outage *outage, const struct trace_header *header,
+                       struct text *out) {
+    const struct app_evidence *seen = &outage->evidence;
+    const bool waits = seen->awaited != NODE_NONE;
+    if (!waits && seen->error[0] == '\0') {
+        text_add(out,
+                 "Why is not known: no connection was seen to wait, and no error kept coming.");
+        return;
+    }
+
+    if (waits)
+        add_wait(outage, header, out);
+    if (seen->error[0] != '\0')
+        text_addf(out,
+                  seen->is_of_request ? "%sThe request %s failing with `%s`."
+                                      : "%sIt %s printing `%s`.",
+                  waits ? " " : "", outage->is_overdue ? "keeps" : "kept", seen->error);
+
+    const char *remedy = system_setup(header)->remedy[waits ? REMEDY_APP_WAITS : REMEDY_APP_ERRORS];
+    if (remedy[0] != '\0')
+        text_addf(out, " %s", remedy);
+}
+
+static bool needs_reason(const struct app *app, const struct trace_header *header) {
+    const struct app_outage *worst = &app->worst;
+    return worst->is_overdue || worst->behind_us >= NOTABLE_US + app->rhythm.longest_gap_us ||
+           (header->max_downtime_us > 0 && worst->length_us > header->max_downtime_us);
+}
+
+void app_report_describe(const struct app *app, const struct trace_header *header, bool is_reason,
+                         struct text *out) {
+    if (needs_reason(app, header)) {
+        if (!is_reason)
+            text_addf(out, "Your application was not served for %s%s. ",
+                      app->worst.is_overdue ? "at least " : "",
+                      summary_time(app->worst.length_us).data);
+        add_reason(&app->worst, header, out);
+        text_add_char(out, '\n');
+    }
+
+    if (app->exits > 0) {
+        text_addf(out, "Your application was started again after %s exit%s with status %u",
+                  short_count(app->exits).data, app->exits > 1 ? "s, the last" : "",
+                  (unsigned)app->exit_status);
+        if (app->last_words[0] != '\0')
+            text_addf(out, " and `%s`", app->last_words);
+        text_add(out, ".\n");
+    }
+
+    if (app->rhythm.longest_gap_us >= SLOW_GAP_US)
+        text_addf(out,
+                  "Your application had gaps of %s without any fault, so its downtime can be off "
+                  "by that much.\n",
+                  summary_time(app->rhythm.longest_gap_us).data);
+}
+
+void app_report_write(const struct app *app, struct writer *out) {
+    const struct app_evidence *seen = &app->worst.evidence;
+    if (!app->exists)
+        return;
+
+    const bool waits = app->outage_count > 0 && seen->awaited != NODE_NONE;
+    writer_begin(out, "app", '{');
+    writer_put(out, "outages", app->outage_count);
+    writer_put(out, "exits", app->exits);
+    writer_put(out, "usual_gap_us", app->rhythm.longest_gap_us);
+    writer_put(out, "waits_on", waits ? node_name(seen->awaited) : NULL);
+    writer_put(out, "error", seen->error[0] != '\0' ? seen->error : NULL);
+    writer_end(out);
+}
+
+void app_report_update_lane(struct run_record *record) {
+    const struct app *app = &system_state(&record->state)->app;
+    const struct lane_stretch outage = { app->last.from_us, .state = LANE_UNSERVED };
+    const struct lane_stretch served = { app->served_us, .state = LANE_SERVED };
+
+    /* A short outage is known only once it has ended. */
+    if (app->outage_count > 0 && app->last.from_us + app->last.length_us >= app->served_us)
+        timeline_set(&record->timeline, TIMELINE_APP, outage);
+    if (app->served_us > 0 && !app->is_down)
+        timeline_set(&record->timeline, TIMELINE_APP, served);
+}

@@ -1,0 +1,75 @@
+/* A list of variables has a blank after each "NAME=VALUE".  A backslash quotes the next character.
+ */
+#include "systems/subject/session/system_access.h"
+
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/trace/kinds.h"
+#include "systems/subject/trace/setup.h"
+
+/* Returns the length of the "NAME=VALUE" at this place, without a backslash that quotes nothing. */
+static size_t variable_length(const char *at) {
+    size_t length = strcspn(at, "\\ ");
+    while (at[length] == '\\' && at[length + 1] != '\0')
+        length += 2 + strcspn(at + length + 2, "\\ ");
+    return length;
+}
+
+static bool has_name_of(const char *list, const char *variable) {
+    for (const char *at = list; *at != '\0'; at += variable_length(at) + 1) {
+        if (strncmp(at, variable, strcspn(variable, "=") + 1) == 0)
+            return true;
+    }
+
+    return false;
+}
+
+/* Adds those variables of all lines "# KEY: ..." whose names the list does not have yet. */
+static void add_variables(const struct system_file *file, const char *key, struct text *list) {
+    const char *head = file->head;
+    while (!list->cut) {
+        struct text line = text_local(SYSTEM_VARIABLES_BYTES);
+        if (!system_file_next_value(&head, key, &line))
+            return;
+
+        list->cut |= line.cut;
+        const char *at = line.data + strspn(line.data, " ");
+        while (variable_length(at) > 0 && !list->cut) {
+            if (!has_name_of(list->data, at)) {
+                text_add_n(list, at, variable_length(at));
+                text_add_char(list, ' ');
+            }
+
+            at += variable_length(at);
+            at += strspn(at, " ");
+        }
+    }
+}
+
+enum err system_access_configure(const struct system_file *file, const struct trace_header *header,
+                                 struct system_config *out, struct err_info *info) {
+    struct text list = text_in(out->variables, sizeof out->variables);
+    text_copy(out->store_name, sizeof out->store_name,
+              file->builtin != NULL ? file->builtin->name : "");
+
+    /* The first of a name wins.  Behind a proxy, that is the one for a single host. */
+    if (!set_is_empty(header->programs.kinds.declared[KIND_PROXY]))
+        add_variables(file, "variables", &list);
+    if (system_setup(header)->store_nodes != 1)
+        add_variables(file, "cluster-variables", &list);
+    add_variables(file, "variables", &list);
+
+    if (list.cut)
+        return err_describe(info, ERR_USAGE, "the system's variables are longer than %d bytes",
+                            SYSTEM_VARIABLES_BYTES - 1);
+    return ERR_NONE;
+}
+
+void system_access_add_names(const struct system_file *file, struct text *out) {
+    struct text list = text_local(SYSTEM_VARIABLES_BYTES);
+    add_variables(file, "variables", &list);
+
+    for (const char *at = list.data; at < list.data + list.length; at += variable_length(at) + 1)
+        text_addf(out, "%s%.*s", at > list.data ? " " : "", (int)strcspn(at, "= "), at);
+}

@@ -1,0 +1,30 @@
+/* Finds the error that a program keeps printing.  Lines are alike if they differ only in their
+ * numbers.  What it prints while all is well is no error. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+enum { REPEATS_KINDS_MAX = 32, REPEATS_LINE_BYTES = 160 };
+
+/* It begins all zero. */
+struct repeats {
+    struct repeated_line {
+        uint64_t shape; /* a hash, which is the same for lines that are alike */
+        bool is_usual;
+        uint32_t count;  /* since repeats_clear() */
+        uint64_t number; /* of the last such line among all */
+        int64_t last_us, longest_gap_us;
+        char text[REPEATS_LINE_BYTES];
+    } kind[REPEATS_KINDS_MAX];
+    uint64_t lines;
+};
+
+/* Returns a hash that is the same for lines that are alike. */
+uint64_t repeats_shape(const char *line);
+
+void repeats_add(struct repeats *self, const char *line, int64_t now_us);
+/* Begins to count anew.  With `were_usual`, lines like those so far are never taken for errors. */
+void repeats_clear(struct repeats *self, bool were_usual);
+/* Returns the latest line that keeps coming, or "".  It lies in *self. */
+const char *repeats_find(const struct repeats *self, int64_t now_us);

@@ -1,0 +1,109 @@
+/* What a request prints is kept only until it ends, for the words with which it has failed. */
+#include "systems/workload/requests.h"
+
+#ifdef __linux__
+#include <fcntl.h>
+#include <inttypes.h>
+#include <signal.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "runtime/program/process.h"
+#include "runtime/threads/sys.h"
+#include "systems/node/supervisor.h"
+
+#define PAUSE_US (100 * US_PER_MS) /* from the end of a request to the next */
+#define OVERTAKE_US US_PER_S       /* from the start of one that has not ended */
+enum { OUTPUT_MAX_BYTES = 64 << 20, TAIL_BYTES = 2048, WORDS_BYTES = 160 };
+
+static _Noreturn void become_request(const char *command, int output) {
+    supervisor_detach_command();
+    (void)dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
+    (void)dup2(output, STDOUT_FILENO);
+    (void)dup2(output, STDERR_FILENO);
+    execl("/bin/sh", "sh", "-c", command, (char *)NULL);
+    _exit(EXIT_ENVIRONMENT);
+}
+
+static void start(struct requests *self, struct running_request *request, int64_t now_us) {
+    int output = memfd_create("request", MFD_CLOEXEC);
+    const pid_t pid = output >= 0 ? fork() : -1;
+    if (pid == 0)
+        become_request(self->command, output);
+
+    self->next_us = now_us + OVERTAKE_US;
+    if (pid < 0) {
+        sys_close(&output);
+        self->report("refused ", "no process can be started");
+        return;
+    }
+
+    self->newest = pid;
+    *request = (struct running_request){ pid, output, now_us };
+}
+
+static void end(struct running_request *request) {
+    (void)kill(-request->pid, SIGKILL);
+    sys_close(&request->output);
+    request->pid = 0;
+}
+
+static off_t output_bytes(const struct running_request *request) {
+    struct stat status;
+    return fstat(request->output, &status) == 0 ? status.st_size : 0;
+}
+
+void requests_serve(struct requests *self, int64_t now_us) {
+    for (size_t i = 0; i < COUNT_OF(self->running) && self->command[0] != '\0'; i++) {
+        struct running_request *request = &self->running[i];
+        if (request->pid == 0) {
+            if (now_us >= self->next_us)
+                start(self, request, now_us);
+        } else if (now_us - request->started_us >= REQUEST_LIMIT_S * US_PER_S) {
+            self->report("refused ", text_temp("no end within %d s", REQUEST_LIMIT_S));
+            end(request);
+        } else if (output_bytes(request) > OUTPUT_MAX_BYTES) {
+            self->report("refused ", "too much output");
+            end(request);
+        }
+    }
+}
+
+static void report_failure(const struct requests *self, const struct running_request *request,
+                           int status) {
+    char tail[TAIL_BYTES];
+    const off_t bytes = output_bytes(request);
+    const ssize_t length =
+        pread(request->output, tail, sizeof tail, bytes > TAIL_BYTES ? bytes - TAIL_BYTES : 0);
+
+    struct text words = text_local(WORDS_BYTES);
+    if (length > 0)
+        process_log_exit_reason(tail, (size_t)length, &words);
+    if (words.length == 0)
+        text_addf(&words, "status %d", status);
+    self->report("refused ", words.data);
+}
+
+void requests_take_exit(struct requests *self, pid_t pid, int status, int64_t now_us) {
+    for (size_t i = 0; i < COUNT_OF(self->running); i++) {
+        if (self->running[i].pid != pid)
+            continue;
+
+        if (status == 0) {
+            self->served_us = now_us;
+            self->report("served ", text_temp("%" PRId64, now_us));
+        } else {
+            report_failure(self, &self->running[i], status);
+        }
+
+        if (pid == self->newest)
+            self->next_us = now_us + PAUSE_US;
+        end(&self->running[i]);
+    }
+}
+#endif
