@@ -224,6 +224,7 @@ class RabbitMQ(System):
             "RABBITMQ_LOG_BASE": str(NODE_DIR),
             "RABBITMQ_PID_FILE": f"{RUN_DIR}/rabbitmq.pid",
             "RABBITMQ_CONFIG_FILE": f"{NODE_DIR}/rabbitmq.conf",
+            "RABBITMQ_CONFIG_FILES": f"{NODE_DIR}/conf.d",  # or it would take our CONFIG_FILES
             "RABBITMQ_MNESIA_BASE": f"{NODE_DIR}/data",
             "RABBITMQ_ENABLED_PLUGINS_FILE": f"{NODE_DIR}/plugins",
             "RABBITMQ_SCHEDULER_BIND_TYPE": "u",  # the nodes share the cores

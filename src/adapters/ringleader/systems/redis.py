@@ -374,6 +374,10 @@ class Redis(RedisServers):
             settings = {"master": master["name"]} | {key: master[key] for key in SENTINEL_SETTINGS}
         return {**settings, **super().read_settings()}
 
+    def given_settings(self) -> Mapping[str, object]:
+        tilt = {"tilt-period": SHORT_TILT_MS} if SHORT and not ALONE else {}
+        return {**super().given_settings(), **tilt}
+
     def client(self) -> Client:
         return PrimaryClient(self.connect, NODES) if ALONE else SentinelClient(self)
 
