@@ -30,7 +30,10 @@ _SECRET_NAME = re.compile(
 _SECRET_IN_VALUE = re.compile(
     r"""(?:password|secret|token)\s*=\s*['"]*([^\s'"&;]+)|://[^\s/:@]*:([^\s@]+)@""", re.IGNORECASE
 )
-_PLACEHOLDER = re.compile(r"^[^#;\n]*?(\{\{[-\s.$]*\w.*\}\}|\{%.*%\}|<%.*%>)", re.MULTILINE)
+# {{ GetPrivateIP }} and its like are no placeholders: HashiCorp's servers read them.
+_PLACEHOLDER = re.compile(
+    r"^[^#;\n]*?(\{\{[-\s.$]*(?!Get[A-Z])\w.*\}\}|\{%.*%\}|<%.*%>)", re.MULTILINE
+)
 _SECONDS = {"us": 1e-6, "ms": 1e-3, "s": 1, "sec": 1, "m": 60, "min": 60, "h": 3600, "d": 86400}
 
 

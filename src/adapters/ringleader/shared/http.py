@@ -1,9 +1,10 @@
 """Requests with JSON over HTTP."""
 
 import json
+import ssl
 from collections.abc import Mapping
 from functools import cache
-from http.client import HTTPConnection, HTTPException
+from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from typing import Any
 
 from ringleader.errors import Failed, reason_of
@@ -20,9 +21,15 @@ class HttpError(Failed):
 
 
 @cache
-def _link(host: str, port: int, timeout_s: float) -> Link[HTTPConnection]:
+def _link(
+    host: str, port: int, timeout_s: float, tls: ssl.SSLContext | None
+) -> Link[HTTPConnection]:
     def connect(host: str) -> HTTPConnection:
-        connection = HTTPConnection(host, port, timeout=timeout_s)
+        connection = (
+            HTTPSConnection(host, port, timeout=timeout_s, context=tls)
+            if tls
+            else HTTPConnection(host, port, timeout=timeout_s)
+        )
         connection.connect()
         return connection
 
@@ -38,6 +45,7 @@ def ask_http(
     method: str = "",
     headers: Mapping[str, str] | None = None,
     timeout_s: float = 1,
+    tls: ssl.SSLContext | None = None,
 ) -> Any:
     """Sends a GET, or a POST with the body as JSON, on a connection that is kept. Returns the
     answer, parsed if it is a JSON object or list and otherwise as text. Raises HttpError, Refused
@@ -45,7 +53,7 @@ def ask_http(
     content = None if body is None else json.dumps(body)
     method = method or ("POST" if content else "GET")
     try:
-        with _link(host, port, timeout_s) as connection:
+        with _link(host, port, timeout_s, tls) as connection:
             connection.request(method, path, content, headers or {})
             response = connection.getresponse()
             text = response.read().decode(errors="replace").strip()
