@@ -1,11 +1,11 @@
-# The primary is demoted while etcd alone is down.
-# ringleader run patroni-etcd-apart.ring --set kinds=C=witness --timeouts short -- patroni etcd=apart etcd-api=v2
+# The primary is demoted while etcd alone is down. Patroni restarts a database that has crashed.
+# ringleader run patroni-etcd-apart.ring --set kinds=C=witness --timeouts short -- patroni etcd=apart
 +0s  expect role C store-leader within 5P
-+0s  call stop-etcd C
++0s  shutdown C
 +0s  expect no leader within 5P
-+0s  call start-etcd C
-+0s  expect leader within 5P
-+0s  expect ready within 5P
-+0s  call clear-dcs C
-+3s  expect writes within 5P
-+0s  expect ready within 5P
++0s  revive C
++0s  expect ready within 9P
++0s  crash-server follower
++0s  expect log "Postgresql is not running" within 5P
++0s  revive all
++0s  expect ready within 9P

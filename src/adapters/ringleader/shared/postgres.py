@@ -1,0 +1,309 @@
+"""The PostgreSQL server, alone or under a manager, and connections to it."""
+
+import os
+import select
+import shutil
+import signal
+from abc import abstractmethod
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from functools import cached_property
+from typing import Any
+from urllib.parse import quote
+
+from ringleader import Client, Failed, Library, Option, Refused, Remedies, Role, System, UsageError
+from ringleader.client import PrimaryClient
+from ringleader.errors import attempt
+from ringleader.network import Link
+from ringleader.node import (
+    MEMBERS,
+    NEAREST,
+    NODE,
+    NODE_DIR,
+    RUN_DIR,
+    SHARED_DIR,
+    Mark,
+    node_at,
+    write_lines,
+)
+from ringleader.process import Server, not_root, output
+from ringleader.proxy import proxies
+from ringleader.shared.postgres_config import HBA_LINES, program, write_settings
+
+psycopg2 = Library("psycopg2", errors=("Error",))
+
+PORT = 5432
+DATA = NODE_DIR / "data"
+SETTINGS_FILE = RUN_DIR / "postgresql.conf"  # outside the data, which standbys copy
+OPERATOR_TIMEOUT_S = 10
+REFUSAL = (
+    r"FATAL:  (?!the database system|terminating)(.+)"
+    r"|LOG:  ((?:unrecognized|invalid value|parameter|syntax error|.* outside the valid range).+?)"
+    r"(?: in file |\n)"
+)
+
+TABLE = "ringleader.writes"
+SCHEMA = f"""create schema ringleader;
+    create table {TABLE} (number bigint); create index on {TABLE} (number)"""
+_READ_ONLY = "25006"  # an SQLSTATE
+_ROLE_QUERY = """
+    select pg_is_in_recovery(), sender_host, case when pg_is_in_recovery() then received_tli
+        else ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int end
+    from (select) as one left join pg_stat_wal_receiver on status = 'streaming'"""
+
+_COMPLETE = Mark("postgres-complete")
+
+
+class Session:
+    """A connection. The timeout is the client's, because a commit that the server cancels succeeds
+    without its standby. Connecting may take half of it."""
+
+    def __init__(
+        self, host: str, timeout_s: float = 2, user: str = "postgres", database: str = "postgres"
+    ) -> None:
+        self._timeout_s = timeout_s
+        self._connection = psycopg2.connect(
+            host=host, port=PORT, dbname=database, user=user, sslmode="disable", async_=True
+        )
+        self._wait(timeout_s / 2)
+
+    def _wait(self, timeout_s: float) -> None:
+        while (need := self._connection.poll()) != psycopg2.extensions.POLL_OK:
+            reads = need == psycopg2.extensions.POLL_READ
+            poller = select.poll()
+            poller.register(self._connection, select.POLLIN if reads else select.POLLOUT)
+            if not poller.poll(1000 * timeout_s):
+                raise TimeoutError("timed out")
+
+    def close(self) -> None:
+        self._connection.close()
+
+    def rows(self, statement: str, *values: object) -> list[Any]:
+        cursor = self._connection.cursor()
+        cursor.execute(statement, values or None)
+        self._wait(self._timeout_s)
+        return cursor.fetchall() if cursor.description else []
+
+    def value(self, statement: str, *values: object) -> Any:
+        """Returns the first column of the first row, or None."""
+        return next((row[0] for row in self.rows(statement, *values)), None)
+
+    def role(self) -> Role:
+        """The term is the timeline ID. A standby follows the node from which it streams."""
+        [(is_standby, sender, timeline)] = self.rows(_ROLE_QUERY)
+        if not is_standby:
+            return Role("leader", timeline)
+        return Role("follower", timeline or None, sender and (node_at(sender) or sender))
+
+    def is_primary(self) -> bool:
+        return not self.value("select pg_is_in_recovery()")
+
+    @cached_property
+    def _node(self) -> str | None:
+        """Behind a proxy, only the server knows who it is."""
+        return node_at(self.value("select host(inet_server_addr())"))
+
+    def node(self) -> str | None:
+        return self._node
+
+    def put(self, number: int) -> None:
+        try:
+            self.rows(f"insert into {TABLE} values (%s)", number)
+        except psycopg2.Error as error:
+            if error.pgcode == _READ_ONLY:
+                raise Refused(str(error)) from error
+            raise
+
+    def has(self, number: int) -> bool:
+        return bool(self.rows(f"select number from {TABLE} where number = %s", number))
+
+    def numbers(self) -> Iterable[int]:
+        return [row[0] for row in self.rows(f"select number from {TABLE}")]
+
+
+def unprivileged(name: str) -> list[str]:
+    """Returns the command for one of PostgreSQL's programs, most of which refuse root."""
+    return [*not_root(), str(program(name))]
+
+
+def psql_command() -> list[str]:
+    return [str(program("psql")), "-Xq", "--set=ON_ERROR_STOP=1"]
+
+
+def psql(*arguments: str, script: str = "") -> None:
+    """Runs psql on this node's server."""
+    command = [*psql_command(), f"--host={RUN_DIR}", "--username=postgres", *arguments]
+    output(*command, input=script, reason="ERROR")
+
+
+def create_login(role: str, database: str) -> None:
+    """Creates a superuser and a database on this node's server, unless they exist."""
+    script = r"""
+        select format('create role %I superuser login', :'role')
+            where not exists (select from pg_roles where rolname = :'role') \gexec
+        select format('create database %I', :'database')
+            where not exists (select from pg_database where datname = :'database') \gexec"""
+    psql(f"--set=role={role}", f"--set=database={database}", script=script)
+
+
+def check_parameters(parameters: Mapping[str, object]) -> None:
+    """Raises UsageError with the server's words if it would refuse them."""
+    write_settings(SETTINGS_FILE, parameters)
+    try:
+        output(*unprivileged("postgres"), "-D", SETTINGS_FILE.parent, "-C", "port", reason="LOG:")
+    except Failed as error:
+        raise UsageError(str(error).split(":  ", 1)[-1].partition(" in file ")[0]) from None
+
+
+def remove_stale_lock() -> None:
+    """After a power loss, the pid in it may be that of another process."""
+    attempt((DATA / "postmaster.pid").unlink)
+
+
+def _head_of_cascade(sender: str | None) -> str | None:
+    """Notes from whom this node streams, and returns the first node of that chain. The notes are
+    files, because a question over a cut link would delay the role."""
+
+    def sender_of(node: str) -> str | None:
+        return (attempt((SHARED_DIR / f"sender-of-{node}").read_text) or "").strip() or None
+
+    if sender_of(NODE) != sender:
+        write_lines(SHARED_DIR / f"sender-of-{NODE}", [sender or ""])
+    for _ in MEMBERS:
+        sender = sender and (sender_of(sender) or sender)
+    return sender
+
+
+class PostgresServers(System):
+    """What does not depend on who decides on a failover."""
+
+    libraries: Sequence[Library] = (psycopg2,)
+    driver = psycopg2
+    client_timeout_s = 2
+    has_lookup = True
+    ports: Mapping[int, str] = {PORT: "postgres"}
+    server_pattern = "bin/postgres -D"
+    stop_signal = "SIGINT"
+    remedies = Remedies(
+        lost_on_restart="see `synchronous_commit` and `fsync`",
+        app_waits="Set tcp_user_timeout and connect_timeout.",
+        app_errors="Connect again after each failure. Of several hosts, name all with "
+        "target_session_attrs=read-write, or connect through a proxy (--set kinds=D=proxy).",
+    )
+    superuser = "postgres"
+    password = ""
+
+    init = Option("", "a file of SQL, which psql runs once when the database is new")
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        if self.init and not os.path.isfile(self.init):
+            raise UsageError(f"invalid option init={self.init}: there is no such file")
+        self.init_flags = [f"--file={os.path.abspath(self.init)}"] if self.init else []
+        # Small ones make a quick start, but change how far a standby may fall behind.
+        self.wal_segment_mb = 16 if self.config_files else 1
+        self.local = Link(self.connect, ["127.0.0.1"])
+
+        for name in [name for name in os.environ if name.startswith(("PG", "PATRONI_", "ETCD_"))]:
+            del os.environ[name]  # they are meant for other servers
+
+    def version(self) -> str:
+        return f"PostgreSQL {output(program('postgres'), '--version').split()[2]}"
+
+    def _url(self, hosts: str) -> str:
+        password = self.password and f":{quote(self.password, safe='')}"
+        return f"postgresql://{self.superuser}{password}@{hosts}/postgres"
+
+    def variables(self) -> Mapping[str, str]:
+        return {
+            "DATABASE_URL": self._url(f"{{host}}:{PORT}"),
+            "PGHOST": "{host}",
+            "PGPORT": str(PORT),
+            "PGUSER": self.superuser,
+            **({"PGPASSWORD": self.password} if self.password else {}),
+            "PGDATABASE": "postgres",
+            "PGSSLMODE": "disable",
+            "POSTGRES_HOST": "{host}",
+            "POSTGRES_PORT": str(PORT),
+        }
+
+    # ---- a server that no manager starts ----
+
+    def fill(self) -> None:
+        """Runs once on a new database. It listens on no port yet, so no client sees half of it."""
+        psql(f"--command={SCHEMA}", *self.init_flags)
+
+    def create_data(self) -> None:
+        """The folder gets its name last, so a start that is interrupted begins anew."""
+        draft = NODE_DIR / "draft"
+        shutil.rmtree(draft, ignore_errors=True)
+        flags = "--no-sync", "--no-locale", "--encoding=UTF8", f"--wal-segsize={self.wal_segment_mb}"
+        output(*unprivileged("initdb"), *flags, "--username=postgres", draft, reason="error")
+        write_lines(draft / "pg_hba.conf", HBA_LINES)
+
+        pg_ctl = [*unprivileged("pg_ctl"), f"--pgdata={draft}"]
+        output(*pg_ctl, "start", f"--log={os.devnull}", "-o", f"-F -h '' -k {RUN_DIR}")
+        try:
+            self.fill()
+        finally:
+            output(*pg_ctl, "stop")
+
+        with (draft / "postgresql.conf").open("a") as file:
+            print(f"include '{SETTINGS_FILE}'", file=file)
+        draft.rename(DATA)
+
+    def server(self, parameters: Mapping[str, object]) -> Server:
+        """It is stopped by a fast shutdown, as by Debian's unit."""
+        ties = {"listen_addresses": "0.0.0.0", "port": PORT, "unix_socket_directories": RUN_DIR}
+        write_settings(SETTINGS_FILE, {**parameters, **ties})
+        remove_stale_lock()
+        command = [*unprivileged("postgres"), "-D", str(DATA)]
+        return Server(command, stop_signal=signal.SIGINT, refusal=REFUSAL)
+
+    # ---- connections ----
+
+    def connect(self, host: str) -> Session:
+        return Session(host, self.client_timeout_s, self.superuser)
+
+    def order(self, host: str = NODE, database: str = "postgres") -> Session:
+        """Is like connect(), but waits as long as an operator would."""
+        return Session(host, OPERATOR_TIMEOUT_S, self.superuser, database)
+
+    def client(self) -> Client:
+        return PrimaryClient(self.connect, (self.proxy and proxies()) or NEAREST)
+
+    def role(self) -> Role:
+        with self.local as session:
+            return session.role()
+
+    def read_parameters(self, *further: str) -> dict[str, object]:
+        session = self.order()
+        names = "synchronous_commit", "synchronous_standby_names", "fsync", *further
+        values = {name: session.value("select current_setting(%s, true)", name) for name in names}
+        return {name: value for name, value in values.items() if value}
+
+
+class PostgresCluster(PostgresServers):
+    """A primary and its standbys."""
+
+    kinds = ("witness",)
+
+    def cluster_variables(self) -> Mapping[str, str]:
+        return {
+            "DATABASE_URL": self._url(f"{{hosts:{PORT}}}") + "?target_session_attrs=read-write",
+            "PGHOST": "{hosts}",
+            "PGTARGETSESSIONATTRS": "read-write",
+        }
+
+    @abstractmethod
+    def is_complete(self) -> bool:
+        """Tells whether the whole cluster has started. It is enough that one node says so once."""
+
+    def can_fail_over(self) -> bool:
+        if not _COMPLETE and NODE in MEMBERS and self.is_complete():
+            _COMPLETE.set()
+        return bool(_COMPLETE)
+
+    def role(self) -> Role:
+        role = super().role()
+        return replace(role, leader=_head_of_cascade(role.leader))

@@ -1,0 +1,61 @@
+"""Stands for ssh between the nodes. Its packets meet the same faults as all others."""
+
+import os
+import shlex
+import socket
+import socketserver
+import subprocess
+import sys
+import threading
+from pathlib import Path
+
+from ringleader.errors import attempt
+from ringleader.node import RUN_DIR, write_lines
+from ringleader.process import not_root
+
+PORT = 2222
+_TIMEOUT_S = 100
+_NO_ANSWER = 255, ""  # as from ssh
+
+
+class _Session(socketserver.StreamRequestHandler):
+    def handle(self) -> None:
+        """Runs a line in a shell, and answers with the exit status, a newline and the output."""
+        command = [*not_root(), "sh", "-c", self.rfile.readline().decode()]
+        done = subprocess.run(command, stdout=subprocess.PIPE)
+        attempt(self.wfile.write, b"%d\n%s" % (done.returncode, done.stdout))
+
+
+def serve() -> None:
+    """Serves in the background, and puts an `ssh` on the PATH of all that this process starts."""
+    ssh = RUN_DIR / "bin" / "ssh"
+    ssh.parent.mkdir(exist_ok=True)
+    folder = shlex.quote(str(Path(__file__).parents[2]))
+    python = shlex.join([sys.executable, "-m", __name__])
+    write_lines(ssh, ["#!/bin/sh", f'cd {folder} && exec {python} "$@"'])
+    ssh.chmod(0o755)
+    os.environ["PATH"] = f"{ssh.parent}:{os.environ['PATH']}"
+
+    server = socketserver.ThreadingTCPServer(("", PORT), _Session)
+    server.daemon_threads = True
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+
+
+def run_on(node: str, command: str) -> tuple[int, str]:
+    """Returns the exit status and the output."""
+    with socket.create_connection((node, PORT), _TIMEOUT_S) as connection:
+        connection.sendall(f"{command}\n".encode())
+        status, _, said = connection.makefile(errors="replace").read().partition("\n")
+    return (int(status), said) if status else _NO_ANSWER
+
+
+def _ssh() -> int:
+    """It is called as `ssh -o Batchmode=yes -q HOST COMMAND...`."""
+    host, *command = sys.argv[4:]
+    status, said = attempt(run_on, host, " ".join(command)) or _NO_ANSWER
+    print(said, end="")
+    return status
+
+
+if __name__ == "__main__":
+    raise SystemExit(_ssh())

@@ -1,0 +1,73 @@
+"""One PostgreSQL server, as the store of a service."""
+
+import os
+import re
+from collections.abc import Mapping, Sequence
+
+from ringleader import Failed
+from ringleader.config import Reason, merged
+from ringleader.node import NODE_DIR, log
+from ringleader.shared.postgres import DATA, SCHEMA, PostgresServers, create_login, psql
+from ringleader.shared.postgres_config import parse_files, server_files
+
+LOG_PREFIX = "%m [%p] %q%u@%d "
+MISSING = re.compile(r'\] (.+)@(.+?) FATAL:  (?:role|database) ".*" does not exist')
+
+
+def create_missing(line: str) -> None:
+    """Creates the role and the database that this line of the log misses."""
+    if not (missing := MISSING.search(line)):
+        return
+
+    role, database = missing.groups()
+    try:
+        create_login(role, database)
+        log(f"The role {role} and the database {database} exist now.")
+    except Failed as error:
+        log(str(error))
+
+
+class Postgres(PostgresServers):
+    """One PostgreSQL server, which accepts any password. A role or a database that does not exist
+    is created as soon as somebody has asked for it: that attempt fails, and a later one succeeds.
+    Every such role is a superuser. What `init` creates is in each database.
+
+    The command line takes any setting of postgresql.conf:
+
+        ringleader --store 'postgres init=schema.sql tcp_keepalives_idle=5' --works done -- ./mine
+    """
+
+    title = "PostgreSQL"
+    install = "sudo apt install postgresql python3-psycopg2"
+    config_names = ("postgresql.conf",)
+    store_nodes = "1"
+    has_short_timeouts = False
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        parsed = parse_files(self.config_files)
+        for file, settings in parsed:
+            if settings.pop("synchronous_standby_names", ""):
+                file.leave_out("synchronous_standby_names", Reason.PEERS)
+        self.theirs = merged(*server_files(parsed))
+
+    def failover_s(self) -> float:
+        return 20
+
+    def fill(self) -> None:
+        if self.init:
+            psql("--dbname=template1", *self.init_flags)
+            psql("--dbname=template1", script="drop database postgres; create database postgres")
+        psql(script=SCHEMA)
+
+    def start(self) -> int:
+        if not DATA.exists():
+            self.create_data()
+        os.chdir(NODE_DIR)
+
+        server = self.server({"log_line_prefix": LOG_PREFIX, **self.theirs, **self.overrides})
+        server.on_line = create_missing
+        return server.run()
+
+    def read_settings(self) -> Mapping[str, object]:
+        return self.read_parameters("tcp_keepalives_idle", *self.overrides)

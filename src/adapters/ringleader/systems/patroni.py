@@ -1,0 +1,437 @@
+"""PostgreSQL with Patroni, on etcd."""
+
+import os
+import re
+import select
+import shlex
+import shutil
+import signal
+import subprocess
+import threading
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from ringleader import Failed, Library, Option, Refused, Role, UsageError, action
+from ringleader.config import Tree, for_this_node, merged, yaml
+from ringleader.errors import wait_until
+from ringleader.membership import (
+    become_spare,
+    began_as,
+    begin_as,
+    end_spare,
+    require_same,
+    spare_option,
+)
+from ringleader.node import (
+    IP,
+    KIND,
+    NODE,
+    NODE_DIR,
+    RUN_DIR,
+    SHORT,
+    WAS_READY,
+    fence,
+    log,
+    write_lines,
+)
+from ringleader.options import with_prefix
+from ringleader.process import Process, Server, not_root, output, require, run_manager
+from ringleader.proxy import Proxy, http_check
+from ringleader.shared import etcd
+from ringleader.shared.http import ask_http
+from ringleader.shared.patroni_config import (
+    TIMEOUTS,
+    as_flags,
+    at,
+    is_yaml,
+    read_config,
+    read_overrides,
+)
+from ringleader.shared.postgres import (
+    DATA,
+    PORT,
+    REFUSAL,
+    SCHEMA,
+    PostgresCluster,
+    check_parameters,
+    psql_command,
+    psycopg2,
+    remove_stale_lock,
+)
+from ringleader.shared.postgres_config import (
+    HBA_LINES,
+    is_on,
+    parse_files,
+    program,
+    server_files,
+)
+
+API_PORT = 8008
+WATCHDOG_DEVICE = RUN_DIR / "watchdog"
+PARAMETERS = "postgresql.parameters."
+
+LOCAL_DEFAULTS = {
+    "scope": "ring",
+    "log": {"traceback_level": "DEBUG"},
+    "bootstrap": {"initdb": {"no-sync": True, "no-locale": True, "encoding": "UTF8"}},
+    "postgresql": {"authentication": {"superuser": {"username": "postgres"}}},
+}
+DEBIAN_SETTINGS = {
+    "check_timeline": True,
+    "postgresql": {"use_pg_rewind": True, "remove_data_directory_on_rewind_failure": True},
+}
+SHORT_TIMEOUTS = {"ttl": 5, "loop_wait": 1, "retry_timeout": 2}
+SHORT_PARAMETERS = {"wal_retrieve_retry_interval": "1s"}
+REPORTED = (
+    *TIMEOUTS,
+    "synchronous_mode",
+    "synchronous_mode_strict",
+    "failsafe_mode",
+    "maximum_lag_on_failover",
+)
+
+
+def ask_patroni(path: str, body: object = None, method: str = "", timeout_s: float = 60) -> Any:
+    return ask_http(NODE, API_PORT, path, body, method=method, timeout_s=timeout_s)
+
+
+def etcd_serves(node: str) -> bool:
+    return "." in ask_http(node, etcd.CLIENT_PORT, "/version")["etcdcluster"]
+
+
+def spawn_etcd(founders: Sequence[str], *flags: str) -> Process:
+    """Waits until a new one serves or has exited, or else Patroni would sleep for 5 s.
+    The node's SIGTERM must not reach it, because Patroni needs it to hand over."""
+    settings = {
+        **etcd.member_settings(founders),
+        "advertise-client-urls": f"http://{IP}:{etcd.CLIENT_PORT}",
+        "data-dir": "etcd",
+        "logger": "zap",
+        "log-level": "info" if KIND == "witness" else "error",
+        "pre-vote": "true",
+        "election-timeout": 500 if SHORT else 1000,
+    }
+    has_data = os.path.exists("etcd")
+    command = ["etcd", *etcd.as_flags(settings), *flags]
+    process = subprocess.Popen(command, start_new_session=True, text=True)
+    wait_until(lambda: process.poll() is not None or has_data or etcd_serves(NODE))
+    return process
+
+
+def start_etcd(founders: Sequence[str]) -> Process:
+    process = spawn_etcd(founders)
+    if process.returncode is None:
+        return process
+
+    others = [node for node in founders if node != NODE]
+    if not WAS_READY or not others:
+        raise Failed("etcd does not start")
+    shutil.rmtree("etcd", ignore_errors=True)  # the others know it, but it has lost its disk
+    return spawn_etcd(founders, *wait_until(lambda: etcd.replace_etcd_member(others)) or ())
+
+
+def run_watchdog(pipe: int) -> None:
+    """Patroni's driver `testing` writes a timeout, 1 as a sign of life, and V to disarm it."""
+    timeout_s, is_armed = 60, False
+    while select.select([pipe], [], [], timeout_s if is_armed else None)[0]:
+        written = os.read(pipe, 65536)
+        for seconds in re.findall(rb"timeout=(\d+)", written):
+            timeout_s = int(seconds)
+        is_armed = not written.endswith(b"V")
+
+    log(f"The watchdog has not been fed for {timeout_s} s, and reboots {NODE}.")
+    fence("reboot", NODE)
+
+
+def start_watchdog() -> None:
+    os.mkfifo(WATCHDOG_DEVICE)
+    pipe = os.open(WATCHDOG_DEVICE, os.O_RDWR)
+    threading.Thread(target=run_watchdog, args=[pipe], daemon=True).start()
+
+
+def wait_for_shutdown() -> int:
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
+    signal.sigwait([signal.SIGTERM])
+    return 0
+
+
+def has_tag(member: Mapping[str, Any], *names: str) -> bool:
+    return any(at(member, f"tags.{name}") for name in names)
+
+
+class Patroni(PostgresCluster):
+    """Each member runs PostgreSQL, Patroni and etcd, and a witness only etcd. A proxy runs HAProxy,
+    which checks /primary of Patroni's REST API. Our client inserts a row for each write, and stays
+    with the first writable database that it finds.
+
+        ringleader survey patroni --config patroni.yml
+        ringleader -- patroni synchronous_mode=true ttl=20 C:tags.nofailover=true
+
+    Give one patroni.yml, or one for each member. Patroni reads its `bootstrap.dcs` only when a
+    cluster is made, so add the output of `patronictl show-config`, which takes the place of that.
+    Whichever DCS the file names, etcd is used. Every login is trusted, whatever pg_hba says.
+    With a section `watchdog`, a simulated one reboots the node, which meets `expect fenced`.
+    Patroni ignores settings that are newer than the release installed here.
+
+    The command line takes the dynamic settings, as `patronictl edit-config --set` does, and those
+    of the sections tags, watchdog and log. Without a file, an old primary is rewound or copied
+    anew, as in Debian's template.
+
+    Roles:
+        leader      its database is not in recovery, whoever holds the lock; the term is the
+                    timeline
+        follower    follows the primary from which its WAL really comes
+        witness     runs only etcd; with etcd=apart it is `store` or `store-leader`
+    """
+
+    title = "PostgreSQL with Patroni"
+    install = "sudo apt install patroni postgresql etcd-server python3-etcd"
+    libraries = (psycopg2, yaml, Library("etcd", title="python-etcd"))
+    config_names = ("patroni.yml", "postgresql.conf")
+    ports = {PORT: "postgres", etcd.PEER_PORT: "etcd", etcd.CLIENT_PORT: "http", API_PORT: "http"}
+    manager_pattern = "patroni patroni.yml"
+    has_fencing = True
+    proxy = Proxy(PORT, http_check("/primary"), API_PORT)
+    remedies = replace(
+        PostgresCluster.remedies,
+        lost_writes="see `synchronous_mode`",
+        split_brain="see `synchronous_mode` and `watchdog`",
+        downtime="for a quicker failover, see `ttl` and `loop_wait`",
+    )
+
+    etcd_place = Option(
+        "beside", "with `apart`, only the witnesses run etcd", choices=("apart",), name="etcd"
+    )
+    spare = spare_option()
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        yaml_files = list(filter(is_yaml, self.config_files))
+        others = [file for file in self.config_files if file not in yaml_files]
+        self.postgresql_conf = merged(*server_files(parse_files(others)))
+        members, dynamic = read_config(yaml_files) if yaml_files else ([], DEBIAN_SETTINGS)
+        if members and all(has_tag(member, "nofailover") for member in members):
+            raise UsageError("with the tag nofailover no node may lead: add the others' files")
+
+        # The three timeouts must fit each other, so they are short together or not at all.
+        short = SHORT_TIMEOUTS if SHORT and not dynamic.keys() & TIMEOUTS else {}
+        local_overrides, self.dynamic_overrides = read_overrides(self.overrides)
+        parameters = merged(SHORT_PARAMETERS if SHORT else {}, self.postgresql_conf)
+        base = {**short, "postgresql": {"parameters": parameters}}
+        self.dynamic = merged(base, dynamic, self.dynamic_overrides)
+        self.member = merged(LOCAL_DEFAULTS, for_this_node(members, {}), local_overrides)
+
+        self.superuser = at(self.member, "postgresql.authentication.superuser.username")
+        self.password = at(self.member, "postgresql.authentication.superuser.password", "")
+        self.command = [*not_root(), "patroni", "patroni.yml"]
+
+    def _patroni_version(self) -> str:
+        return output("patroni", "--version").split()[-1]
+
+    def version(self) -> str:
+        require("etcd")
+        return f"{super().version()}, Patroni {self._patroni_version()}"
+
+    def failover_s(self) -> float:
+        timeouts = TIMEOUTS | self.dynamic
+        return int(timeouts["ttl"]) + max(int(timeouts["loop_wait"]), 5)
+
+    # ---- patroni.yml ----
+
+    def _etcd_nodes(self) -> list[str]:
+        return began_as("witness") if self.etcd_place == "apart" else began_as("member", "witness")
+
+    def _watchdog(self) -> Tree:
+        """No setting may choose another device, which would reset the real machine."""
+        return {
+            "mode": "automatic" if "watchdog" in self.member else "off",
+            **({"safety_margin": -1} if SHORT else {}),
+            **self.member.get("watchdog", {}),
+            "driver": "testing",
+            "device": str(WATCHDOG_DEVICE),
+        }
+
+    def _bootstrap(self) -> Tree:
+        given = self.member["bootstrap"]
+        ours = shlex.join([*psql_command(), f"--command={SCHEMA}", *self.init_flags])
+        theirs = given.get("post_bootstrap") or given.get("post_init") or "true"
+        return {
+            "dcs": self.dynamic,
+            "initdb": as_flags({"wal-segsize": self.wal_segment_mb, **given["initdb"]}),
+            "post_bootstrap": shlex.join(["sh", "-c", f'{theirs} "$0" && {ours} "$0"']),
+        }
+
+    def _postgresql(self) -> Tree:
+        given = merged(self.dynamic, self.member)["postgresql"]
+        basebackup = {"no-sync": True, "checkpoint": "fast", **given.get("basebackup", {})}
+        replicator = at(given, "authentication.replication.username", "replicator")
+        return {
+            "listen": f"0.0.0.0:{PORT}",
+            "connect_address": f"{IP}:{PORT}",
+            "bin_dir": str(program("postgres").parent),
+            "data_dir": str(DATA),
+            "pgpass": str(NODE_DIR / "pgpass"),
+            "basebackup": as_flags(basebackup),
+            "pg_hba": list(HBA_LINES),
+            "authentication": {"replication": {"username": replicator}},
+            "parameters": {"unix_socket_directories": str(RUN_DIR)},
+        }
+
+    def _write_file(self) -> None:
+        hosts = [IP] if NODE in self._etcd_nodes() else self._etcd_nodes()
+        ours = {
+            "name": NODE,
+            "restapi": {"listen": f"0.0.0.0:{API_PORT}", "connect_address": f"{IP}:{API_PORT}"},
+            "etcd3": {"hosts": [f"{host}:{etcd.CLIENT_PORT}" for host in hosts]},
+            "watchdog": self._watchdog(),
+            "bootstrap": self._bootstrap(),
+            "postgresql": self._postgresql(),
+        }
+        write_lines(NODE_DIR / "patroni.yml", [yaml.safe_dump(merged(self.member, ours))])
+
+    # ---- starting ----
+
+    def check_options(self) -> None:
+        if self.spare and KIND != "member":
+            raise UsageError("invalid option spare=yes: only a member can have it")
+
+        is_quorum = self.dynamic.get("synchronous_mode") == "quorum"
+        if is_quorum and int(self._patroni_version().partition(".")[0]) < 4:
+            raise UsageError("synchronous_mode `quorum` needs Patroni 4; this one takes it for off")
+
+    def _run_patroni(self) -> int:
+        if self.postgresql_conf and not WAS_READY:  # Patroni would skip what it does not know
+            check_parameters(self.postgresql_conf)
+
+        self._write_file()
+        remove_stale_lock()
+        start_watchdog()
+        refusal = f"{REFUSAL}|(psql:.*ERROR.+|initdb: (?:error|unrecognized).+)"
+        return Server(self.command, refusal=refusal).run()
+
+    def start(self) -> int:
+        os.chdir(NODE_DIR)
+        begin_as("spare" if self.spare else KIND)
+        if not (founders := self._etcd_nodes()):
+            raise UsageError("etcd=apart needs a node such as --set kinds=D=witness")
+        if KIND == "member":
+            require_same(self.dynamic_overrides)
+
+        store = start_etcd(founders) if NODE in founders else None
+        if not store and not WAS_READY:
+            wait_until(lambda: all(map(etcd_serves, founders)))
+
+        status = wait_for_shutdown() if KIND == "witness" else self._run_patroni()
+        if store and status == 0:
+            store.terminate()
+            store.wait()
+        return status
+
+    def restart_manager(self) -> int:
+        os.chdir(NODE_DIR)
+        return run_manager(self.command, replaces_server=True)
+
+    def restart_server(self) -> None:
+        """Patroni starts PostgreSQL by itself, except in maintenance mode."""
+        if at(wait_until(lambda: ask_patroni("/cluster")), "pause"):
+            self.restart()
+
+    # ---- watching ----
+
+    def role(self) -> Role:
+        if KIND == "member":
+            return super().role()
+
+        status = etcd.order(NODE, "maintenance/status", timeout_s=1)
+        if self.etcd_place != "apart":
+            return Role("witness")
+        leads = status.get("leader") == status["header"]["member_id"]
+        return Role("store-leader" if leads else "store")
+
+    def _lacks_synchronous_standby(self, members: Sequence[Tree]) -> bool:
+        mode = self.dynamic.get("synchronous_mode")
+        unfit = "nosync", "nofailover", "replicatefrom"
+        roles = {member["role"] for member in members if not has_tag(member, *unfit)}
+        return (is_on(mode) or mode == "quorum") and roles - {"leader"} == {"replica"}
+
+    def is_complete(self) -> bool:
+        if self.role().name != "leader":
+            return False
+
+        founders = began_as("member")
+        query = "select state from pg_stat_replication"
+        states = [state for node in founders for (state,) in self.connect(node).rows(query)]
+        if states != ["streaming"] * (len(founders) - 1):
+            return False
+
+        members = ask_patroni("/cluster", timeout_s=2).get("members", [])
+        running = [member for member in members if member["state"] in ("running", "streaming")]
+        return len(running) == len(founders) and not self._lacks_synchronous_standby(members)
+
+    def read_settings(self) -> Mapping[str, object]:
+        stored = ask_patroni("/config", timeout_s=10)
+        names = [name for name in (*REPORTED, *self.overrides) if not name.startswith(PARAMETERS)]
+        return {
+            **{name: at(stored, name) for name in names if at(stored, name) is not None},
+            **self.read_parameters(*with_prefix(self.overrides, PARAMETERS)),
+        }
+
+    def given_settings(self) -> Mapping[str, object]:
+        """Patroni tells neither its defaults nor the settings of one member."""
+        given = merged(TIMEOUTS, self.dynamic, {"postgresql": self.member["postgresql"]})
+        names = *TIMEOUTS, "synchronous_mode", "postgresql.use_pg_rewind"
+        return {
+            **{name: at(given, name, False) for name in names},
+            "watchdog.mode": self._watchdog()["mode"] or "off",
+        }
+
+    # ---- actions ----
+
+    @action
+    def resign(self, target: str | None = None) -> str:
+        """patronictl switchover"""
+        return str(ask_patroni("/switchover", {"leader": NODE, "candidate": target}))
+
+    @action
+    def promote(self) -> str:
+        """patronictl failover, with this node as the candidate"""
+        return str(ask_patroni("/failover", {"candidate": NODE}))
+
+    @action
+    def restart(self) -> str:
+        """patronictl restart"""
+        return str(ask_patroni("/restart", {}))
+
+    @action
+    def reinit(self) -> str:
+        """patronictl reinit --force"""
+        return str(ask_patroni("/reinitialize", {"force": True}))
+
+    @action
+    def maintenance_on(self) -> str:
+        """patronictl pause"""
+        ask_patroni("/config", {"pause": True}, "PATCH")
+        return "Patroni's automatic failover is paused"
+
+    @action
+    def maintenance_off(self) -> str:
+        """patronictl resume"""
+        ask_patroni("/config", {"pause": None}, "PATCH")
+        return "Patroni's automatic failover is resumed"
+
+    @action
+    def join(self) -> str:
+        """Starts Patroni on this spare."""
+        end_spare()
+        if not wait_until(lambda: ask_patroni("/health"), timeout_s=120, every_s=0.3):
+            raise Failed(f"PostgreSQL does not run on {NODE}")
+        return f"{NODE} has joined the cluster"
+
+    @action
+    def leave(self) -> str:
+        """Stops Patroni and PostgreSQL. The node is a spare then."""
+        if KIND != "member":
+            raise Refused(f"{NODE} runs no Patroni")
+        become_spare()
+        return f"{NODE} has left the cluster"

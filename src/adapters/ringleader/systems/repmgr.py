@@ -1,0 +1,453 @@
+"""PostgreSQL with repmgr."""
+
+import os
+import shlex
+import shutil
+import signal
+import subprocess
+import threading
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from http import HTTPStatus
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+from ringleader import Failed, Refused, Role, UsageError, action
+from ringleader.config import ConfigFile, Reason, Rules, Tree, for_this_node, merged, seconds
+from ringleader.errors import attempt, wait_until
+from ringleader.membership import began_as, begin_as, successor
+from ringleader.node import KIND, MEMBERS, NODE, NODES, NUMBER, RUN_DIR, SHORT, WAS_READY, Mark, log
+from ringleader.options import with_prefix
+from ringleader.process import WANTED, Process, has_exited, output, run_manager, start_again
+from ringleader.proxy import Proxy, http_check
+from ringleader.shared import remote_shell
+from ringleader.shared.postgres import (
+    DATA,
+    PORT,
+    PostgresCluster,
+    Session,
+    create_login,
+    psycopg2,
+    unprivileged,
+)
+from ringleader.shared.postgres_config import (
+    is_on,
+    libraries_in,
+    parse_files,
+    program,
+    server_files,
+    write_settings,
+)
+
+CHECK_PORT = 9200
+CONFIGURATION = RUN_DIR / "repmgr.conf"
+REPMGRD_WANTED = Mark("repmgrd-wanted", RUN_DIR)
+
+TIMEOUTS = {"reconnect_attempts": 6, "reconnect_interval": 10, "monitor_interval_secs": 2}
+SHORT_SETTINGS = {
+    "reconnect_attempts": 2,
+    "reconnect_interval": 1,
+    "monitor_interval_secs": 1,
+    "connection_check_type": "connection",
+    "conninfo": {"connect_timeout": 2, "tcp_user_timeout": 2000},
+}
+WITHOUT_FILE = {"failover": "automatic", "conninfo": {"connect_timeout": 2}}
+PARAMETERS_WITHOUT_FILE = {"wal_log_hints": "on", "wal_keep_size": "64MB"}
+REPORTED = ("failover", *SHORT_SETTINGS, "primary_visibility_consensus")
+OWN_NAMES = {"node_id", "node_name", *REPORTED}  # by which a repmgr.conf is known
+
+RULES = Rules(
+    replaced={
+        Reason.ADDRESS: "conninfo.host* conninfo.port",
+        Reason.PEERS: "node_id node_name",
+        Reason.PATH: "data_directory *_bindir pg_basebackup_options",
+        Reason.COMMAND: "promote_command follow_command service_*_command ssh_options",
+    },
+    left_out={
+        Reason.PEERS: "barman_* pg_backupapi_* conninfo.service",
+        Reason.PATH: "config_directory *file tablespace_mapping include*",
+        Reason.CERTIFICATE: "conninfo.ssl* conninfo.gss* conninfo.channel_binding",
+        Reason.COMMAND: "*_command pg_ctl_options rsync_options",
+        Reason.PROCESS: "log_facility log_level",
+        Reason.ACCESS: "conninfo.password use_primary_conninfo_password",
+    },
+)
+
+
+def with_parsed_conninfo(file: ConfigFile, settings: Mapping[str, str]) -> Tree:
+    if "conninfo" not in settings:
+        return dict(settings)
+    try:
+        return {**settings, "conninfo": psycopg2.extensions.parse_dsn(settings["conninfo"])}
+    except (psycopg2.Error, UnicodeError):
+        raise file.error("conninfo is no connection string") from None
+
+
+def id_of(node: str) -> int:
+    return NODES.index(node) + 1
+
+
+def command_line(name: str, *words: object) -> str:
+    return shlex.join(map(str, [program(name), *words]))
+
+
+def repmgr_line(*words: str) -> str:
+    return command_line("repmgr", "-f", CONFIGURATION, *words)
+
+
+def conclude(status: int, said: str) -> None:
+    """Logs what repmgr has said. Its reason for a failure is in the first error."""
+    if said:
+        log(said.rstrip())
+    if status != 0:
+        lines = said[max(said.find("ERROR"), 0) :].splitlines()
+        raise Failed(" ".join(lines[:2]) or "repmgr does not answer")
+
+
+def repmgr(*words: str) -> str:
+    """Returns its standard output."""
+    command = [*unprivileged("repmgr"), "-f", str(CONFIGURATION), *words]
+    done = subprocess.run(command, capture_output=True, text=True, errors="replace", cwd="/")
+    conclude(done.returncode, done.stderr)
+    return done.stdout
+
+
+def settings_in_force() -> dict[str, str]:
+    """Returns all that repmgr knows, as it has understood this node's file."""
+    return dict(line.partition("|")[::2] for line in repmgr("--dump-config").splitlines())
+
+
+def repmgrd_command() -> list[str]:
+    return [*unprivileged("repmgrd"), f"-f{CONFIGURATION}", "--daemonize=false", "--no-pid-file"]
+
+
+def run_repmgrd() -> None:
+    """As under Debian's init script, nothing starts it again by itself."""
+    while True:
+        wait_until(lambda: REPMGRD_WANTED and Session(NODE))
+        REPMGRD_WANTED.clear()
+        subprocess.run(repmgrd_command())
+
+
+class PrimaryCheck(BaseHTTPRequestHandler):
+    """Answers HAProxy, as the usual script under xinetd does."""
+
+    def handle(self) -> None:
+        attempt(super().handle)
+
+    def do_HEAD(self) -> None:
+        is_primary = attempt(lambda: Session(NODE).is_primary())
+        self.send_response_only(HTTPStatus.OK if is_primary else HTTPStatus.SERVICE_UNAVAILABLE)
+        self.end_headers()
+
+
+class Repmgr(PostgresCluster):
+    """Each node runs PostgreSQL and repmgrd, and the first member begins as the primary. Nothing
+    demotes an old primary, so two primaries stay two until `rejoin` is called on one of them.
+    In place of the ssh that a switchover needs, each node has a plain remote shell on port 2222.
+    A proxy runs HAProxy, which uses a database that is not in recovery. Our client inserts a row
+    for each write, and stays with the first writable database that it finds.
+
+        ringleader survey repmgr --config repmgr.conf --config postgresql.conf
+        ringleader -- repmgr C:priority=0 postgresql.wal_receiver_timeout=5s
+
+    Give one file of each kind, or one for each node. The commands that promote, follow, start and
+    stop are always ours. Every login is trusted, whatever pg_hba.conf says. Without a repmgr.conf,
+    failover is automatic. Without a postgresql.conf, wal_log_hints is on and wal_keep_size is 64MB.
+
+    The command line takes the settings of repmgr.conf, and after `postgresql.` those of PostgreSQL.
+
+    Roles:
+        leader      its database is not in recovery; the term is the timeline
+        follower    follows the primary from which its WAL really comes
+        witness     is a witness server
+    """
+
+    title = "PostgreSQL with repmgr"
+    install = "sudo apt install postgresql repmgr python3-psycopg2"
+    config_names = ("repmgr.conf", "postgresql.conf")
+    ports = {PORT: "postgres", remote_shell.PORT: "shell"}
+    manager_pattern = "--daemonize=false"
+    proxy = Proxy(PORT, http_check("/"), CHECK_PORT)
+    remedies = replace(
+        PostgresCluster.remedies,
+        lost_writes="see `synchronous_standby_names`",
+        split_brain="let `child_nodes_disconnect_command` stop a primary that has lost its "
+        "standbys",
+        downtime="for a quicker failover, see `reconnect_attempts` and `reconnect_interval`",
+    )
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        self.parameter_overrides = with_prefix(self.overrides, "postgresql.")
+        for name in self.parameter_overrides:
+            del self.overrides[f"postgresql.{name}"]
+
+        managers, servers = [], []
+        for file, settings in parse_files(self.config_files):
+            if settings.keys() & OWN_NAMES:
+                managers.append(file.kept(with_parsed_conninfo(file, settings), RULES))
+            else:
+                servers.append((file, settings))
+
+        theirs = for_this_node(server_files(servers), PARAMETERS_WITHOUT_FILE)
+        self.parameters = merged({"shared_buffers": "16MB"}, theirs, self.parameter_overrides)
+        self.manager = merged(
+            SHORT_SETTINGS if SHORT else {},
+            for_this_node(managers, WITHOUT_FILE),
+            with_parsed_conninfo(ConfigFile("invalid option", ""), self.overrides),
+        )
+        self.login = {"user": "postgres", **self.manager.pop("conninfo", {})}
+        self.login.setdefault("dbname", self.login["user"])
+        self.login.pop("host", None)
+
+        for file, settings in servers:
+            if "repmgr" not in settings.get("shared_preload_libraries", "repmgr"):
+                file.replace("shared_preload_libraries", Reason.PROCESS)
+        libraries = libraries_in(self.parameters.get("shared_preload_libraries", ""))
+        self.parameters["shared_preload_libraries"] = ",".join([*libraries, "repmgr"])
+
+    def version(self) -> str:
+        return f"{super().version()}, {output(program('repmgr'), '--version').strip()}"
+
+    def failover_s(self) -> float:
+        given = TIMEOUTS | self.manager
+        attempts, interval_s, monitor_s = (seconds(given[name]) for name in TIMEOUTS)
+        connect_s = seconds(self.login.get("connect_timeout", 3))
+        return attempts * max(interval_s, connect_s) + monitor_s + 5 * connect_s
+
+    def records(self, node: str = NODE) -> Session:
+        """Connects to the database that has repmgr's tables."""
+        return self.order(node, self.login["dbname"])
+
+    # ---- starting ----
+
+    def check_options(self) -> None:
+        if not is_on(self.parameters.get("hot_standby", "on")):
+            raise UsageError("repmgr needs hot_standby = on, to ask its standbys")
+
+    def _conninfo(self, node: str) -> str:
+        return str(psycopg2.extensions.make_dsn(host=node, **self.login))
+
+    def _configure(self) -> None:
+        stop = command_line("pg_ctl", "stop", "-D", DATA, "-m", "fast")
+        wait = f"until {command_line('pg_isready', '-qh', NODE, '-Upostgres')}; do sleep 0.1; done"
+        start = f"touch {WANTED.path}; timeout 30 sh -c {shlex.quote(wait)}"
+        commands = {
+            "promote_command": repmgr_line("standby", "promote"),
+            "follow_command": repmgr_line("standby", "follow", "--upstream-node-id=%n"),
+            "service_start_command": start,
+            "service_stop_command": stop,
+            "service_restart_command": f"{stop}; {start}",
+            "pg_basebackup_options": "--no-sync",
+        }
+        ties = {
+            "node_id": NUMBER,
+            "node_name": NODE,
+            "conninfo": self._conninfo(NODE),
+            "data_directory": DATA,
+            "pg_bindir": program("postgres").parent,
+            "repmgr_bindir": program("repmgr").parent,
+            "ssh_options": "-q",
+        }
+        write_settings(CONFIGURATION, merged(commands, self.manager, ties))
+
+        if unknown := min(self.overrides.keys() - settings_in_force(), default=None):
+            raise UsageError(f"repmgr has no setting {unknown}: is it postgresql.{unknown}?")
+
+    def fill(self) -> None:
+        super().fill()
+        for role in {self.login["user"], self.manager.get("replication_user") or "postgres"}:
+            create_login(role, self.login["dbname"])
+
+    def _create_from(self, source: str) -> None:
+        if source == NODE or KIND == "witness":
+            self.create_data()
+            return
+        flags = "--fast-checkpoint", "--force", f"--upstream-node-id={id_of(source)}"
+        repmgr("standby", "clone", "-d", self._conninfo(source), *flags)
+
+    def _register_with(self, upstream: str) -> None:
+        if KIND == "witness":
+            repmgr("witness", "register", "-d", self._conninfo(upstream), "--force")
+        elif upstream == NODE:
+            repmgr("primary", "register", "--force")
+        else:
+            flags = "--wait-sync=60", "--force", f"--upstream-node-id={id_of(upstream)}"
+            repmgr("standby", "register", *flags)
+
+    def _wait_for_turn(self) -> None:
+        """The nodes join one after the other, and witnesses last."""
+        if turn := [*MEMBERS, *began_as("witness")].index(NODE):
+            query = "select count(*) from repmgr.nodes"
+            wait_until(lambda: self.records(MEMBERS[0]).value(query) == turn)
+
+    def _register_if_new(self, server: Process) -> None:
+        if WAS_READY:
+            return
+        wait_until(lambda: server.poll() is not None or self.order())
+        if server.returncode is None:
+            self._register_with(MEMBERS[0])
+            REPMGRD_WANTED.set()
+
+    def start(self) -> int:
+        self._configure()
+        begin_as(KIND)
+        if WAS_READY:
+            REPMGRD_WANTED.set()
+        else:
+            self._wait_for_turn()
+            self._create_from(MEMBERS[0])
+
+        os.chdir("/")
+        remote_shell.serve()
+        threading.Thread(target=run_repmgrd, daemon=True).start()
+        if began_as("proxy"):
+            checks = ThreadingHTTPServer((NODE, CHECK_PORT), PrimaryCheck)
+            threading.Thread(target=checks.serve_forever, daemon=True).start()
+
+        server = self.server(self.parameters)
+        server.on_start = self._register_if_new
+        return server.run()
+
+    def _start_postgres(self) -> None:
+        start_again()
+        if not wait_until(self.order, timeout_s=30):
+            raise Failed("PostgreSQL accepts no connections")
+
+    def _stop_postgres(self) -> None:
+        wait_until(lambda: has_exited() or self.order(), timeout_s=30)
+        if not has_exited():
+            output(*unprivileged("pg_ctl"), "stop", "-D", DATA, "-m", "fast", cwd="/")
+            wait_until(has_exited, timeout_s=5)
+
+    def _repmgrd_pid(self) -> int:
+        """Returns 0 if none runs."""
+        query = "select repmgr.get_repmgrd_pid() where repmgr.repmgrd_is_running()"
+        return int(self.records().value(query) or 0)
+
+    def _want_repmgrd(self) -> None:
+        if not self._repmgrd_pid():
+            REPMGRD_WANTED.set()
+
+    def restart_server(self) -> None:
+        if wait_until(has_exited, timeout_s=5):
+            self._start_postgres()
+
+    def restart_manager(self) -> int:
+        os.chdir("/")
+        return run_manager(repmgrd_command())
+
+    # ---- watching ----
+
+    def role(self) -> Role:
+        role = super().role()
+        return Role("witness") if KIND == "witness" else role
+
+    def is_complete(self) -> bool:
+        query = "select count(distinct node_id) from repmgr.events where event = 'repmgrd_start'"
+        count = len(began_as("member", "witness"))
+        return MEMBERS[0] == NODE and self.records().value(query) == count
+
+    def read_settings(self) -> Mapping[str, object]:
+        return self.read_parameters("wal_log_hints", *self.parameter_overrides)
+
+    def given_settings(self) -> Mapping[str, object]:
+        """A running repmgrd tells none."""
+        known = settings_in_force()
+        return {
+            **{name: known[name] for name in (*REPORTED, *self.overrides) if name != "conninfo"},
+            **{name: value for name, value in self.login.items() if name.endswith("_timeout")},
+        }
+
+    def _roles_of_others(self) -> dict[str, Role]:
+        """Returns those of the members that answer."""
+        sessions = {node: attempt(self.connect, node) for node in MEMBERS if node != NODE}
+        return {node: role for node, one in sessions.items() if one and (role := attempt(one.role))}
+
+    def _other_primary(self) -> str:
+        """Of several, it is the one on the latest timeline."""
+        roles = self._roles_of_others().items()
+        primaries = [(role.term, node) for node, role in roles if role.name == "leader"]
+        if not primaries:
+            raise Refused("no other node is a primary")
+        _, primary = max(primaries)
+
+        # repmgr registers a promotion a moment after it has happened.
+        query = "select type = 'primary' from repmgr.nodes where node_name = %s"
+        wait_until(lambda: self.records(primary).value(query, primary), timeout_s=5)
+        return primary
+
+    # ---- actions ----
+
+    @action
+    def resign(self, target: str | None = None) -> str:
+        """standby switchover --siblings-follow, on the target or the first standby"""
+        if KIND != "member" or not self.order().is_primary():
+            raise Refused(f"{NODE} is not the primary")
+
+        roles = self._roles_of_others()
+        heir = successor((node for node in roles if roles[node].leader == NODE), target)
+        switchover = repmgr_line("standby", "switchover", "--siblings-follow")
+        conclude(*remote_shell.run_on(heir, f"{switchover} 2>&1"))
+        return f"{heir} is the primary"
+
+    @action
+    def promote(self) -> str:
+        """standby promote --siblings-follow"""
+        repmgr("standby", "promote", "--siblings-follow")
+        return f"{NODE} is promoted"
+
+    @action
+    def follow(self, target: str | None = None) -> str:
+        """standby follow, to the target or else to the primary"""
+        upstream = target or self._other_primary()
+        if has_exited():  # repmgr needs the standby running
+            self._start_postgres()
+        repmgr("standby", "follow", f"--upstream-node-id={id_of(upstream)}")
+        return f"{NODE} follows {upstream}"
+
+    @action
+    def rejoin(self) -> str:
+        """node rejoin --force-rewind, or `clone` on a node that has lost its disk"""
+        if not (DATA / "PG_VERSION").exists():
+            return self.clone()
+
+        primary = self._other_primary()
+        if KIND == "witness":
+            self._register_with(primary)
+        else:
+            self._stop_postgres()
+            repmgr("node", "rejoin", "-d", self._conninfo(primary), "--force-rewind")
+        self._want_repmgrd()
+        return f"{NODE} follows {primary}"
+
+    @action
+    def clone(self, target: str | None = None) -> str:
+        """Deletes the data, clones the target or else the primary, and registers the node."""
+        source = target or self._other_primary()
+        if source == NODE:
+            raise Refused(f"{NODE} cannot be a clone of itself")
+
+        REPMGRD_WANTED.clear()  # it would exit on a clone that is not registered yet
+        if pid := attempt(self._repmgrd_pid):
+            os.kill(pid, signal.SIGTERM)
+        self._stop_postgres()
+        shutil.rmtree(DATA, ignore_errors=True)
+
+        self._create_from(source)
+        self._start_postgres()
+        self._register_with(source)
+        self._want_repmgrd()
+        return f"{NODE} follows {source}"
+
+    @action
+    def maintenance_on(self) -> str:
+        """service pause"""
+        repmgr("service", "pause")
+        return "repmgrd is paused on all nodes"
+
+    @action
+    def maintenance_off(self) -> str:
+        """service unpause"""
+        repmgr("service", "unpause")
+        return "repmgrd is unpaused on all nodes"
