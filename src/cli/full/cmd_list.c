@@ -1,5 +1,6 @@
 /* `list`: the tables of the program that people may want to read. */
 #include <stdio.h>
+#include <pthread.h>
 #include <stdlib.h>
 
 #include "cli/full/commands.h"
@@ -27,6 +28,8 @@
 #include "systems/adapters.h"
 #include "systems/subject/session/stores.h"
 #include "systems/subject/session/systems.h"
+#include "runtime/threads/sys.h"
+#include "core/base/require.h"
 #include "tui/reference.h"
 
 /* Returns the mark of a scenario that not every correct election passes, or "".  It parses
@@ -82,16 +85,48 @@ static void list_stores(struct manual *out) {
     }
 }
 
+/* What a system says of itself.  Asking takes a while, so a thread does that. */
+struct system_inquiry {
+    const struct builtin *system;
+    char version[300], install[300];
+    pthread_t thread;
+    bool has_thread;
+};
+
+static void *inquire(void *argument) {
+    struct system_inquiry *self = argument;
+    struct text version = text_in(self->version, sizeof self->version);
+    struct text install = text_in(self->install, sizeof self->install);
+    systems_describe(self->system->name, &version, &install);
+    return NULL;
+}
+
+static void begin_inquiry(struct system_inquiry *self, const struct builtin *system) {
+    self->system = system;
+    self->has_thread = sys_thread(&self->thread, inquire, self);
+}
+
+static void list_answer(struct manual *out, struct system_inquiry *inquiry) {
+    if (inquiry->has_thread)
+        ENSURE(pthread_join(inquiry->thread, NULL) == 0);
+    else
+        (void)inquire(inquiry);
+
+    manual_row(out, inquiry->system->name, inquiry->system->title);
+    manual_wrap(out, "   version: ", inquiry->version);
+
+    /* This is a command to be pasted, so it stays on one line. */
+    print(out->out, "   install: %s\n", inquiry->install);
+}
+
 /* Lists the real systems that can be run, each with its version and how to install it. */
 static void list_systems(struct manual *out) {
-    for (const struct builtin *row = systems; row->name != NULL; row++) {
-        struct text version = text_local(300), install = text_local(300);
-        systems_describe(row->name, &version, &install);
-        manual_row(out, row->name, row->title);
-        manual_wrap(out, "   version: ", version.data);
-
-        /* This is a command to be pasted, so it stays on one line. */
-        print(out->out, "   install: %s\n", install.data);
+    enum { AT_ONCE = 6 };
+    struct system_inquiry inquiries[AT_ONCE];
+    for (int listed = 0, begun = 0; listed < system_count; listed++) {
+        for (; begun < system_count && begun < listed + AT_ONCE; begun++)
+            begin_inquiry(&inquiries[begun % AT_ONCE], &systems[begun]);
+        list_answer(out, &inquiries[listed % AT_ONCE]);
     }
 
     list_stores(out);

@@ -84,9 +84,7 @@ static bool offers_component(const struct system_setup *setup, const struct comm
                               "`# manager:`; try `%s`",
                               system, instead);
 
-    return statement_fail(error, 1,
-                          "the file of %s names no server with `# server:`, or only for the option "
-                          "in its `# server-needs:`; try `%s`",
+    return statement_fail(error, 1, "the file of %s names no server with `# server:`; try `%s`",
                           system, instead);
 }
 

@@ -203,7 +203,7 @@ void stores_describe(const char *name, struct text *version, struct text *instal
     /* A failure leaves "not installed" in place. */
     system_file_take(find_builtin(name), name, &file);
     if (system_file_load(&file, &programs, &info) == ERR_NONE)
-        (void)system_file_version(&file, set_of(SERVICE_COPIES), &programs, &info);
+        (void)system_file_version(&file, &programs, &info);
     text_add(version, programs_setup(&programs)->system);
     text_add(install, system_file_value(&file, "install").data);
     system_access_add_names(&file, variables);

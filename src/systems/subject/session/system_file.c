@@ -272,18 +272,19 @@ static enum err await_answer(struct process *process, const char *key, struct ve
 }
 
 /* Adds a shell command that sets the variables of a verb outside the sandboxes, but for PATH. */
-static void add_exports(const struct system_file *file, struct node_set nodes, struct text *out) {
+static void add_exports(const struct system_file *file, struct text *out) {
     /* Python cannot write its __pycache__ from a sandbox, so it must do that now. */
     text_addf(out, "export PYTHONDONTWRITEBYTECODE= TIMEOUTS=%s NODES='%s' CONFIG_FILES=",
-              file->has_short_timeouts ? "short" : "default", short_set(nodes).data);
+              file->has_short_timeouts ? "short" : "default",
+              short_set(set_all(SYSTEM_NODES)).data);
     text_add_argument(out, file->config_files);
     text_add(out, "; ");
 }
 
 /* Runs a verb outside the sandboxes, unless the same call has succeeded before.  A verb that fails
  * is no error here. */
-static enum err ask(const struct system_file *file, const char *verb, struct node_set nodes,
-                    struct verb_answer *out, struct err_info *info) {
+static enum err ask(const struct system_file *file, const char *verb, struct verb_answer *out,
+                    struct err_info *info) {
     char call[PROGRAM_COMMAND_BYTES];
     enum err err = programs_open(info);
     if (err == ERR_NONE)
@@ -292,7 +293,7 @@ static enum err ask(const struct system_file *file, const char *verb, struct nod
         return err;
 
     struct text command = text_local(2 * PROGRAM_COMMAND_BYTES);
-    add_exports(file, nodes, &command);
+    add_exports(file, &command);
     text_add(&command, call);
     if (command.cut)
         return err_describe(info, ERR_USAGE, "--config: there are too many files");
@@ -325,7 +326,7 @@ static enum err ask_class(const struct system_file *file, const char *verb, cons
         return err_describe(info, ERR_USAGE, "`%s` needs python3, which is not installed", name);
 
     struct verb_answer answer;
-    const enum err err = ask(file, verb, set_all(SYSTEM_NODES), &answer, info);
+    const enum err err = ask(file, verb, &answer, info);
     if (err != ERR_NONE)
         return err;
     if (answer.status == EXIT_USAGE)
@@ -438,11 +439,11 @@ static void take_configuration(const struct system_file *file, struct system_set
     }
 }
 
-enum err system_file_version(const struct system_file *file, struct node_set nodes,
-                             struct programs *programs, struct err_info *info) {
+enum err system_file_version(const struct system_file *file, struct programs *programs,
+                             struct err_info *info) {
     struct system_setup *setup = programs_setup(programs);
     struct verb_answer answer;
-    const enum err err = ask(file, "version", nodes, &answer, info);
+    const enum err err = ask(file, "version", &answer, info);
     if (err != ERR_NONE)
         return err;
 

@@ -8,7 +8,6 @@
 #include <stdbool.h>
 
 #include "core/base/error.h"
-#include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
@@ -66,8 +65,8 @@ enum err system_file_call(const struct system_file *file, const char *verb,
 /* Sets *out, which is never freed, to what a built-in class prints for the verb `help` or `new`. */
 enum err system_file_text(const struct builtin *builtin, const char *verb, const char **out,
                           struct err_info *info);
-/* Calls the file with `version` for these nodes, and fills in `system`, `title`, `changes` and
+/* Calls the file with `version`, and fills in `system`, `title`, `changes` and
  * `remedy` of *programs.  If that fails, the system is taken not to be installed: ERR_USAGE.
  */
-enum err system_file_version(const struct system_file *file, struct node_set nodes,
-                             struct programs *programs, struct err_info *info);
+enum err system_file_version(const struct system_file *file, struct programs *programs,
+                             struct err_info *info);

@@ -63,7 +63,7 @@ void systems_describe(const char *name, struct text *version, struct text *insta
     /* `name` is built in, so its file is found.  A failure leaves "not installed" in place. */
     (void)system_file_find(name, &file);
     if (system_file_load(&file, &programs, &info) == ERR_NONE)
-        (void)system_file_version(&file, set_all(SYSTEM_NODES), &programs, &info);
+        (void)system_file_version(&file, &programs, &info);
     text_add(version, programs_setup(&programs)->system);
     text_add(install, system_file_value(&file, "install").data);
 }
@@ -312,7 +312,7 @@ static enum err check_file(const struct system_file *file, struct settings *sett
     const struct trace_header header = header_of(settings);
     const struct node_set nodes = header_system_nodes(&header);
     const enum err err = scoped_options_check(file->options, nodes, info);
-    return err == ERR_NONE ? system_file_version(file, nodes, &settings->programs, info) : err;
+    return err == ERR_NONE ? system_file_version(file, &settings->programs, info) : err;
 }
 
 enum err systems_complete(struct settings *settings, enum setting *blamed, struct err_info *info) {
