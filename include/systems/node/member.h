@@ -52,6 +52,8 @@ extern const char *const member_pattern_variables[WORK_ENDS + 1];
 #define MEMBER_REQUEST_VARIABLE "RINGLEADER_REQUEST"
 /* If this one is set, the member's commands run as user 0. */
 #define MEMBER_ROOT_VARIABLE "RINGLEADER_ROOT"
+/* The list for redact_inherit(). */
+#define MEMBER_SECRETS_VARIABLE "RINGLEADER_SECRETS"
 /* What is the user's own: some of member_job_variables, or the word for a copy of a service. */
 #define MEMBER_USERS_VARIABLE "RINGLEADER_USERS"
 #define MEMBER_USERS_COPY "copy"

@@ -23,6 +23,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "runtime/program/launcher.h"
+#include "runtime/program/redact.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/sys.h"
 
@@ -553,7 +554,7 @@ static size_t read_tail(const struct process *self, int64_t from_byte, char tail
         return 0;
 
     const ssize_t length =
-        pread(fd, tail, TAIL_BYTES, time_max(log_size(self) - TAIL_BYTES, from_byte));
+        redact_pread(fd, tail, TAIL_BYTES, time_max(log_size(self) - TAIL_BYTES, from_byte));
     close(fd);
     return length > 0 ? (size_t)length : 0;
 }

@@ -11,6 +11,7 @@
 #include "core/trace/header.h"
 #include "core/trace/kinds.h"
 #include "runtime/program/launcher.h"
+#include "runtime/program/redact.h"
 #include "systems/node/components.h"
 #include "systems/node/config.h"
 #include "systems/node/fence_socket.h"
@@ -111,6 +112,7 @@ static void add_of_run(const struct trace_header *header, const char *shared, st
     environment_add(out, "SHARED_DIR", shared);
     environment_add(out, "RINGLEADER_LOGS", setup->log_folder);
     environment_add(out, "TIMEOUTS", setup->timeouts);
+    environment_add(out, MEMBER_SECRETS_VARIABLE, redact_list());
     environment_add(out, "TMPDIR", "/run");
     environment_add(out, "PYTHONUNBUFFERED", "1");
     environment_add(out, "no_proxy", "*");

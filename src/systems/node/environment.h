@@ -6,10 +6,11 @@
 
 #include "core/base/text.h"
 #include "core/trace/header.h"
+#include "runtime/program/redact.h"
 #include "systems/node/config.h"
 
 /* Enough for all of them. */
-enum { ENVIRONMENT_BYTES = sizeof(struct system_config) + 16384 };
+enum { ENVIRONMENT_BYTES = sizeof(struct system_config) + REDACT_LIST_BYTES + 16384 };
 
 /* Appends "NAME=value" and a NUL to a list of variables, unless the value is empty. */
 void environment_add(struct text *out, const char *name, const char *value);

@@ -17,6 +17,7 @@
 #include "core/trace/event.h"
 #include "runtime/program/host.h"
 #include "runtime/program/process.h"
+#include "runtime/program/redact.h"
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/log_search.h"
@@ -150,11 +151,14 @@ static enum search_result scan(struct scanned_log *log, const char *sought, stru
         return SEARCH_INCOMPLETE;
 
     const ssize_t length = pread(file, piece, sizeof piece, log->next_offset);
+    const char *match = length > 0 ? memmem(piece, (size_t)length, sought, strlen(sought)) : NULL;
+
+    /* The text is sought in the log as it is, but its line is quoted without secrets. */
+    const bool is_read = match != NULL ? redact_pread(file, piece, (size_t)length, log->next_offset) == length : length >= 0;
     close(file);
-    if (length < 0)
+    if (!is_read)
         return SEARCH_INCOMPLETE;
 
-    const char *match = memmem(piece, (size_t)length, sought, strlen(sought));
     if (match != NULL) {
         log->next_offset += (int64_t)quote_line(piece, (size_t)length, match, line);
         return SEARCH_FOUND;

@@ -33,6 +33,7 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "runtime/program/process.h"
+#include "runtime/program/redact.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/sys.h"
 #include "systems/clock/member_clock.h"
@@ -133,6 +134,13 @@ static void report(const char *word, const char *rest) {
     put_line(STDOUT_FILENO, word, rest);
 }
 
+/* Writes `word` and the beginning of a line that a job should not have printed. */
+static void put_stray_line(int fd, const char *word, const char *line) {
+    struct text shown = text_local(200);
+    redact_add(&shown, line, strlen(line));
+    put_line(fd, word, shown.data);
+}
+
 static _Noreturn void fail(const char *what, const char *why) {
     put_line(STDERR_FILENO, what, why);
     _exit(EXIT_ENVIRONMENT);
@@ -214,28 +222,33 @@ static void start_job(struct member_process *self, enum member_job which) {
     job->io.in = -1;
 }
 
+static void copy_error(struct job *job, const char *line, size_t length) {
+    (void)dprintf(STDERR_FILENO, "%.*s\n", (int)length, line);
+    if (length == 0)
+        return;
+
+    struct text last = text_in(job->last_error, sizeof job->last_error);
+    redact_add(&last, line, length);
+}
+
 /* Copies what a job has printed to stderr into the log, and keeps its last line. */
-static void copy_errors(struct job *client) {
+static void copy_errors(struct job *job) {
     enum { LINES_AT_ONCE = 1024 };
-    struct text line = text_local(500);
-    for (int i = 0; i < LINES_AT_ONCE && next_line(&client->errors, &line); i++) {
-        put_line(STDERR_FILENO, "", line.data);
-        if (line.length > 0)
-            text_copy(client->last_error, sizeof client->last_error, line.data);
+    const char *line;
+    size_t length;
+    for (int i = 0; i < LINES_AT_ONCE; i++) {
+        if (process_read_line(&job->errors, &line, &length) != PROCESS_LINE)
+            return;
+        copy_error(job, line, length);
     }
 }
 
 /* Does the same for a job that has ended, whose last line needs no newline. */
 static void copy_last_errors(struct job *job) {
-    struct text rest = text_local(sizeof job->last_error);
+    const struct buffer *rest = &job->errors.output;
     copy_errors(job);
-    if (buffer_bytes(&job->errors.output) == 0)
-        return;
-
-    text_add_n(&rest, job->errors.output.data + job->errors.output.begin,
-               buffer_bytes(&job->errors.output));
-    put_line(STDERR_FILENO, "", rest.data);
-    text_copy(job->last_error, sizeof job->last_error, rest.data);
+    if (buffer_bytes(rest) > 0)
+        copy_error(job, rest->data + rest->begin, buffer_bytes(rest));
 }
 
 /* Tells ringleader how a job has failed, and what it has printed about that.  The line begins with
@@ -262,7 +275,7 @@ static void answer_lookup(struct member_process *self, const char *line) {
     (void)sscanf(line, "%9s", word);
     if (!text_equal(word, "found") && !text_equal(word, "missing") &&
         !text_equal(word, "unknown")) {
-        put_line(STDERR_FILENO, "`lookup` must answer found, missing or unknown, but said: ", line);
+        put_stray_line(STDERR_FILENO, "`lookup` must answer found, missing or unknown, but said: ", line);
         return;
     }
 
@@ -334,8 +347,8 @@ static void on_output(struct member_process *self, enum member_job which, const 
     const bool answers =
         text_equal(word, "yes") || text_equal(word, "no") || text_equal(word, "unknown");
     if (which == JOB_WRITE && !answers) { /* or the real answer would count for the next number */
-        put_line(STDERR_FILENO, "the client must answer yes, no or unknown, but said: ", line);
-        report("complaint says neither yes, no nor unknown, but: ", line);
+        put_stray_line(STDERR_FILENO, "the client must answer yes, no or unknown, but said: ", line);
+        put_stray_line(STDOUT_FILENO, "complaint says neither yes, no nor unknown, but: ", line);
         return;
     }
 
@@ -365,7 +378,7 @@ static void on_output(struct member_process *self, enum member_job which, const 
 static bool serve_job(struct member_process *self, enum member_job which) {
     enum { LINES_AT_ONCE = 256 };
     struct job *job = &self->job[which];
-    struct text line = text_local(200), rest = text_local(200);
+    struct text line = text_local(2048), rest = text_local(2048);
     if (job->pid == 0) {
         /* A read runs only on request; the other jobs run all the time, if they have a command. */
         const bool wanted = which != JOB_READ && job->command != NULL;
@@ -669,15 +682,14 @@ static _Noreturn void serve(struct member_process *self) {
  * server that runs on a configuration file: a relative path in that would lead there. */
 static void mount_files(struct member_process *self, const char *folder, FILE *sockets) {
     const char *logs = getenv("RINGLEADER_LOGS"), *config_files = getenv("CONFIG_FILES");
-    const struct mounts_plan plan = { folder, logs != NULL ? logs : "",
-                                      config_files != NULL ? config_files : "", sockets };
+    const struct mounts_plan plan = { folder, logs != NULL ? logs : "", config_files != NULL && config_files[0] != '\0', sockets };
     struct err_info info;
     if (!mounts_make(&plan, &info))
         fail("", info.text);
 
     const char *users = take_variable(MEMBER_USERS_VARIABLE);
     if (strstr(users, MEMBER_USERS_COPY) != NULL ||
-        (strstr(users, member_job_variables[JOB_START]) != NULL && plan.config_files[0] == '\0')) {
+        (strstr(users, member_job_variables[JOB_START]) != NULL && !plan.has_config)) {
         mounts_unlock_current_folder();
         return;
     }
@@ -697,6 +709,8 @@ void member_main(void) {
     struct err_info info;
     if (!member_clock_prepare(&self.clock, report, &info))
         fail("", info.text);
+
+    redact_inherit(take_variable(MEMBER_SECRETS_VARIABLE));
 
     /* The jobs' commands come in variables, which the jobs are not to inherit. */
     for (int i = 0; i < JOB_COUNT; i++) {

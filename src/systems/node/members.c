@@ -1,11 +1,14 @@
 /* A member takes requests as lines on its stdin; member.c lists them. */
 #include "systems/node/members.h"
 
+#include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -20,6 +23,7 @@
 #include "runtime/program/host.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/process.h"
+#include "runtime/program/redact.h"
 #include "runtime/threads/sys.h"
 #include "systems/clock/member_clock.h"
 #include "systems/network/outside.h"
@@ -164,6 +168,42 @@ static void close_outside(struct process *process) {
     process_close(process);
 }
 
+/* Returns false if the file may still have secrets. */
+static bool redact_file(const char *path) {
+    struct stat status;
+    if (lstat(path, &status) != 0 || !S_ISREG(status.st_mode) || status.st_size == 0)
+        return true;
+
+    const int fd = open(path, O_RDWR | O_CLOEXEC);
+    if (fd < 0)
+        return false;
+
+    const size_t length = (size_t)status.st_size;
+    char *bytes = mmap(NULL, length, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+    close(fd);
+    if (bytes == MAP_FAILED)
+        return false;
+
+    redact_in_place(bytes, length);
+    return munmap(bytes, length) == 0;
+}
+
+/* Hides the secrets in the logs that may be kept, or else removes these. */
+static void redact_logs(const char *folder) {
+    DIR *entries = redact_list()[0] != '\0' ? opendir(folder) : NULL;
+    if (entries == NULL)
+        return;
+
+    for (const struct dirent *entry; (entry = readdir(entries)) != NULL;) {
+        char path[LOG_FOLDER_BYTES + sizeof entry->d_name];
+        snprintf(path, sizeof path, "%s/%s", folder, entry->d_name);
+        if (!redact_file(path))
+            (void)unlink(path);
+    }
+
+    closedir(entries);
+}
+
 void members_close(struct members *self) {
     process_hang_up(&self->outside);
     process_hang_up(&self->app);
@@ -173,6 +213,8 @@ void members_close(struct members *self) {
 
     for (uint8_t id = 0; id < self->nodes; id++)
         process_remove_folder(&self->host->node[id].process);
+
+    redact_logs(self->setup->log_folder);
 
     /* The members have ended, so there is nothing to wait for: the timeout is 0. */
     host_close(self->host, 0);

@@ -176,22 +176,9 @@ static void restore_needed(DIR *machine, const char *folder) {
     }
 }
 
-/* Restores those of the paths, one on each line, that lie below a covered folder. */
-static void restore_listed(DIR *machine, const char *folder, const char *paths) {
-    const size_t length = strlen(folder);
-    for (const char *at = paths; *at != '\0'; at += strspn(at, "\n")) {
-        char path[PATH_MAX];
-        snprintf(path, sizeof path, "%.*s", (int)strcspn(at, "\n"), at);
-        at += strcspn(at, "\n");
-        if (text_starts(path, folder) && path[length] == '/')
-            (void)restore(dirfd(machine), path + length + 1, path);
-    }
-}
-
 static bool cover_folder(int which, const struct mounts_plan *plan) {
     const char *folder = covered_folders[which];
-    const char *const kept[] = { current.path, plan->run_folder, plan->log_folder,
-                                 plan->config_files };
+    const char *const kept[] = { current.path, plan->run_folder, plan->log_folder };
 
     /* A link is left alone: /var/tmp may lead to /tmp, which must not be covered twice. */
     struct stat status;
@@ -203,8 +190,12 @@ static bool cover_folder(int which, const struct mounts_plan *plan) {
     const bool is_covered = mount("tmpfs", folder, "tmpfs", PLAIN_FILES, NULL) == 0;
     if (is_covered && which != COVER_RUN)
         restore_needed(machine, folder);
-    for (size_t i = 0; is_covered && i < COUNT_OF(kept); i++)
-        restore_listed(machine, folder, kept[i]);
+
+    const size_t length = strlen(folder);
+    for (size_t i = 0; is_covered && i < COUNT_OF(kept); i++) {
+        if (text_starts(kept[i], folder) && kept[i][length] == '/')
+            (void)restore(dirfd(machine), kept[i] + length + 1, kept[i]);
+    }
 
     closedir(machine);
     return is_covered;
@@ -248,7 +239,7 @@ bool mounts_make(const struct mounts_plan *plan, struct err_info *info) {
     current.is_writable = access(current.path, W_OK) == 0;
 
     mount_kernel_files();
-    if (!lock("/") && plan->config_files[0] != '\0') {
+    if (!lock("/") && plan->has_config) {
         err_info_describe(info,
                           "cannot keep a node from writing to this machine's files (%s): --config "
                           "needs mount_setattr of Linux 5.12 or later",

@@ -11,7 +11,7 @@
 struct mounts_plan {
     const char *run_folder;   /* stays writable */
     const char *log_folder;   /* likewise; may be "" */
-    const char *config_files; /* stay readable: a path on each line, or "" */
+    bool has_config; /* the run has a file of --config */
     FILE *sockets;            /* from mounts_list_sockets() */
 };
 
@@ -21,7 +21,7 @@ FILE *mounts_list_sockets(void);
 /* For the first process of a sandbox: mounts its own /proc, /sys and /dev, and an empty /run, /tmp,
  * /var/tmp and /dev/shm.  What the environment names in the last three stays readable, as does the
  * current folder.  On a kernel that cannot make the rest read-only it stays writable, which is an
- * error only with `config_files`.  Closes `sockets`.  False: *info. */
+ * error only with `has_config`.  Closes `sockets`.  False: *info. */
 bool mounts_make(const struct mounts_plan *plan, struct err_info *info);
 
 /* Makes the current folder as writable as it is on the machine: for the whole sandbox, or only for

@@ -24,6 +24,7 @@
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "runtime/program/process.h"
+#include "runtime/program/redact.h"
 #include "runtime/threads/sys.h"
 #include "systems/node/components.h"
 #include "systems/node/cpu_share.h"
@@ -62,7 +63,7 @@ struct supervisor {
     long action_id;
     bool is_step;          /* the action is one that runs once, and so no fault */
     int output;            /* the action's stdout and stderr; -1: none */
-    char line[LINE_BYTES]; /* the beginning of the last line there that is not blank */
+    char line[2048]; /* the beginning of the last line there that is not blank */
     bool line_has_ended;
 };
 
@@ -249,10 +250,10 @@ static void follow_action(struct supervisor *self) {
     if (self->action.status == 0 && !self->is_step)
         report_impact(IMPACT_ACTIONS_DONE, 1);
 
-    char words[LINE_BYTES + 64];
-    snprintf(words, sizeof words, "ended %ld %d %s", self->action_id, self->action.status,
-             self->line);
-    answer(words);
+    struct text words = text_local(LINE_BYTES);
+    text_addf(&words, "ended %ld %d ", self->action_id, self->action.status);
+    redact_add(&words, self->line, strlen(self->line));
+    answer(words.data);
     forget_action(self);
 }
 

@@ -18,6 +18,7 @@
 #include "core/base/time.h"
 #include "core/trace/event.h"
 #include "runtime/program/process.h"
+#include "runtime/program/redact.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/sys.h"
 #include "systems/subject/trace/events.h"
@@ -156,6 +157,8 @@ static void on_line(struct copy_output *self, const char *bytes, size_t length) 
     (void)!writev(STDERR_FILENO, (struct iovec[]){ { line.data, line.length }, { &end, 1 } }, 2);
 
     const bool matches = patterns_match(self->patterns, line.data, &kind, &lock);
+    redact_in_place(line.data, line.length);
+    redact_in_place(lock.data, lock.length);
     if (matches)
         on_match(self, kind, lock.data, line.data);
     if (matches && kind != WORK_ENDS) {

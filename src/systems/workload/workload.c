@@ -15,6 +15,7 @@
 #include "core/trace/kinds.h"
 #include "core/trace/voters.h"
 #include "runtime/program/host.h"
+#include "runtime/program/redact.h"
 #include "systems/network/network.h"
 #include "systems/node/members.h"
 #include "systems/node/query.h"
@@ -83,11 +84,14 @@ static void take_found(struct workload *self, uint8_t id, const char *printed) {
     uint64_t number;
     (void)sscanf(printed, "%23s %23s", first, second);
 
-    if (second[0] == '\0' && text_parse_uint(first, strlen(first), &number))
+    if (second[0] == '\0' && text_parse_uint(first, strlen(first), &number)) {
         clients_found(clients_of(self), id, number);
-    else if (first[0] != '\0')
+    } else if (first[0] != '\0') {
+        struct text shown = text_local(61);
+        redact_add(&shown, printed, strlen(printed));
         host_report_mistake(self->host, id, MISTAKE_LINE,
-                            "'s client reads `%.60s`; expected one number a line", printed);
+                            "'s client reads `%s`; expected one number a line", shown.data);
+    }
 }
 
 bool workload_take_member_line(struct workload *self, uint8_t id, const char *line) {

@@ -9,6 +9,7 @@
 #include "core/base/text.h"
 #include "core/trace/event.h"
 #include "core/trace/subject.h"
+#include "runtime/program/redact.h"
 #include "runtime/session/engine.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/style.h"
@@ -64,6 +65,7 @@ static const char *read_tail(const char *path, char tail[TAIL_BYTES + 1]) {
         rewind(file);
     size_t length = fread(tail, 1, TAIL_BYTES, file);
     fclose(file);
+    redact_in_place(tail, length);
     while (length > 0 && tail[length - 1] == '\n')
         length--;
 

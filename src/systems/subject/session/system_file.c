@@ -17,6 +17,7 @@
 #include "runtime/io/print.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/process.h"
+#include "runtime/program/redact.h"
 #include "runtime/session/programs.h"
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
@@ -372,6 +373,17 @@ static enum err load_script(struct system_file *file, struct err_info *info) {
     return ERR_NONE;
 }
 
+static enum err learn_secrets(const struct system_file *file, struct err_info *info) {
+    for (const char *at = file->head;;) {
+        struct text secret = text_local(REDACT_LIST_BYTES);
+        if (!system_file_next_value(&at, "secret", &secret))
+            return ERR_NONE;
+        if (!redact_learn(secret.data))
+            return err_describe(info, ERR_USAGE,
+                                "--config: the passwords and keys are too many to be hidden");
+    }
+}
+
 enum err system_file_load(struct system_file *file, const struct programs *programs,
                           struct err_info *info) {
     const struct system_setup *setup = programs_setup(programs);
@@ -385,6 +397,8 @@ enum err system_file_load(struct system_file *file, const struct programs *progr
         err = load_class(file, info);
     else if (err == ERR_NONE && file->path[0] != '\0')
         err = load_script(file, info);
+    if (err == ERR_NONE)
+        err = learn_secrets(file, info);
     if (err != ERR_NONE || copies.length == 0 || system_file_value(file, "config").data[0] != '\0')
         return err;
 

@@ -1,0 +1,172 @@
+/* The list of secrets only grows, so a reader needs no lock, just its length. */
+#include "runtime/program/redact.h"
+
+#include <ctype.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <unistd.h>
+
+#include "core/base/macros.h"
+#include "core/base/text.h"
+
+enum {
+    TINY_BYTES = 3,   /* a secret up to this length occurs everywhere by chance */
+    WORD_BYTES = 10,  /* and one up to this may be a part of a word or of a number */
+    LABEL_BYTES = 24, /* how far before a tiny one its label may begin */
+};
+
+static char list[REDACT_LIST_BYTES];
+static atomic_size_t list_length;
+
+/* ---- the list ---- */
+
+static bool append(const struct text *secret) {
+    const size_t length = list_length;
+    for (const char *at = list; *at != '\0'; at += strcspn(at, "\n") + 1) {
+        if (text_starts(at, secret->data) && at[secret->length] == '\n')
+            return true;
+    }
+
+    if (secret->cut || length + secret->length + 1 >= sizeof list)
+        return false;
+
+    memcpy(list + length, secret->data, secret->length);
+    list[length + secret->length] = '\n';
+    list_length = length + secret->length + 1;
+    return true;
+}
+
+bool redact_learn(const char *secret) {
+    struct text plain = text_local(REDACT_LIST_BYTES), in_url = text_local(REDACT_LIST_BYTES),
+                in_json = text_local(REDACT_LIST_BYTES);
+    text_add(&plain, secret);
+
+    for (const char *at = secret; *at != '\0'; at++) {
+        if (isalnum((unsigned char)*at) || strchr("-._~", *at) != NULL)
+            text_add_char(&in_url, *at);
+        else
+            text_addf(&in_url, "%%%02X", (unsigned)(unsigned char)*at);
+
+        if (*at == '"' || *at == '\\')
+            text_add_char(&in_json, '\\');
+        text_add_char(&in_json, *at);
+    }
+
+    return plain.length == 0 || (append(&plain) && append(&in_url) && append(&in_json));
+}
+
+const char *redact_list(void) {
+    return list;
+}
+
+void redact_inherit(const char *inherited) {
+    struct text all = text_in(list, sizeof list);
+    text_add(&all, inherited);
+    list_length = all.length;
+}
+
+/* ---- finding them ---- */
+
+struct byte_range {
+    const char *begin, *end;
+};
+
+static bool is_ordinary(const char *secret, size_t length) {
+    size_t letters = 0, digits = 0;
+    for (size_t i = 0; i < length; i++) {
+        letters += isalpha((unsigned char)secret[i]) != 0;
+        digits += isdigit((unsigned char)secret[i]) != 0;
+    }
+
+    return length <= TINY_BYTES || (length <= WORD_BYTES && (letters == length || digits == length));
+}
+
+static bool follows_label(struct byte_range text, const char *place) {
+    static const char *const labels[] = { "pass", "auth", "secret", "token" };
+    for (const char *at = place; at > text.begin && at[-1] != '\n' && place - at < LABEL_BYTES;) {
+        at--;
+        for (size_t i = 0; i < COUNT_OF(labels); i++) {
+            const size_t length = strlen(labels[i]);
+            if (length <= (size_t)(place - at) && strncasecmp(at, labels[i], length) == 0)
+                return true;
+        }
+    }
+
+    return false;
+}
+
+/* The bytes of a secret stand at this place.  Can they mean that secret? */
+static bool is_meant(struct byte_range text, const char *place, size_t length) {
+    const int before = place > text.begin ? (unsigned char)place[-1] : ' ';
+    const int after = place + length < text.end ? (unsigned char)place[length] : ' ';
+    if (!is_ordinary(place, length))
+        return true;
+    if (isalnum(before) || isalnum(after))
+        return false;
+
+    return length > TINY_BYTES || after == '@' || follows_label(text, place);
+}
+
+/* Returns the length of the longest secret that begins at this place, or 0. */
+static size_t secret_at(struct byte_range text, const char *place) {
+    size_t longest = 0, length;
+    for (const char *at = list, *end = list + list_length; at < end;) {
+        const char *secret = text_next_line(&at, end, &length);
+        if (length > longest && length <= (size_t)(text.end - place) &&
+            memcmp(place, secret, length) == 0 && is_meant(text, place, length))
+            longest = length;
+    }
+
+    return longest;
+}
+
+/* Puts the stars into copy[0, count), which is the beginning of the text or a copy of that. */
+static void hide(struct byte_range text, char *copy, size_t count) {
+    size_t hidden_until = 0;
+    for (size_t i = 0; i < count; i++) {
+        const size_t end = i + secret_at(text, text.begin + i);
+        if (end > hidden_until)
+            hidden_until = end;
+        if (i < hidden_until)
+            copy[i] = '*';
+    }
+}
+
+/* ---- texts and files ---- */
+
+void redact_add(struct text *out, const char *bytes, size_t length) {
+    const size_t before = out->length;
+    text_add_n(out, bytes, length);
+    if (out->length > before && list_length > 0)
+        hide((struct byte_range){ bytes, bytes + length }, out->data + before, out->length - before);
+}
+
+ssize_t redact_pread(int fd, char *out, size_t bytes, int64_t offset) {
+    if (list_length == 0)
+        return pread(fd, out, bytes, offset);
+
+    const size_t margin = list_length + LABEL_BYTES;
+    const size_t before = offset < (int64_t)margin ? (size_t)offset : margin;
+    char *wider = malloc(before + bytes + margin);
+    if (wider == NULL)
+        return -1;
+
+    const ssize_t got = pread(fd, wider, before + bytes + margin, offset - (int64_t)before);
+    size_t count = got > (ssize_t)before ? (size_t)got - before : 0;
+    if (count > bytes)
+        count = bytes;
+    if (count > 0) {
+        hide((struct byte_range){ wider, wider + got }, wider, before + count);
+        memcpy(out, wider + before, count);
+    }
+
+    free(wider);
+    return got < 0 ? -1 : (ssize_t)count;
+}
+
+void redact_in_place(char *bytes, size_t length) {
+    if (list_length > 0)
+        hide((struct byte_range){ bytes, bytes + length }, bytes, length);
+}
