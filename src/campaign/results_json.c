@@ -112,6 +112,7 @@ static const struct saved_field told_summary_fields[] = {
     { "many_leaders", SAVED_FLAG, IF_SET(summary, has_many_leaders) },
     { "polled", SAVED_FLAG, IF_SET(summary, is_polled) },
     { "counts_writes", SAVED_FLAG, IF_SET(summary, counts_writes) },
+    { "stores_nothing", SAVED_FLAG, IF_SET(summary, stores_nothing) },
     { "acknowledged_writes", SAVED_COUNT, IF_SET(summary, acknowledged_writes) },
     { "claimed_us", SAVED_COUNT, IF_SET(summary, claimed_us) },
     { "split_nodes", SAVED_NODES, IF_SET(summary, split_nodes) },

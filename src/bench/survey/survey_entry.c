@@ -1,6 +1,7 @@
 /* The entry keeps the verdict of its run, but has fewer words, since it stands beside a table. */
 #include "bench/survey/survey_entry.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "bench/survey/survey_advice.h"
@@ -16,6 +17,7 @@
 #include "systems/subject/judge/properties.h"
 #include "systems/subject/trace/client_summary.h"
 #include "systems/subject/trace/impact.h"
+#include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
@@ -132,6 +134,7 @@ static void tell_system(const struct campaign_run *run, struct entry *entry, str
     }
 
     run_explain(run, violated == PROPERTY_A1 ? &words->remedies : &words->remarks);
+    summary_describe_mishaps(&entry->summary, "", &words->remarks);
     describe_hidden(run, &words->remarks);
     text_addf(&words->remedies, "%s\n", run_remedy(run));
 }
@@ -169,6 +172,7 @@ static void tell_run(const struct campaign_run *run, struct entry *entry, struct
         text_add(&words->reason, ", so the fault touched nothing");
     }
 
+    summary_describe_mishaps(&entry->store, "in the store, ", &words->remarks);
     if (!survey_row_is_of_service(row))
         tell_system(run, entry, words);
     else if (row->trial.stage == TRIAL_OVER)
@@ -216,6 +220,17 @@ static void note_caveats(struct results *results, const struct campaign_run *run
     results_add_lines(results, &results->notes, note.data);
 }
 
+static void note_client(struct results *results, const struct campaign_run *run) {
+    struct text note = text_local(WORDS_BYTES);
+    header_add_client(&run->spec.header, &note);
+    if (note.length == 0)
+        return;
+
+    note.data[0] = (char)toupper((unsigned char)note.data[0]);
+    text_add_char(&note, '.');
+    results_add_lines(results, &results->notes, note.data);
+}
+
 struct entry *survey_entry_add(struct results *results, const struct campaign_run *run) {
     struct entry *entry = run_entry_add(results, run, run->spec.header.scenario);
     if (entry == NULL)
@@ -226,6 +241,7 @@ struct entry *survey_entry_add(struct results *results, const struct campaign_ru
 
     if (entry->is_measured) {
         replace_words(results, run, entry);
+        note_client(results, run);
         note_caveats(results, run);
         results_json_add_facts(results, entry, write_facts, run->own);
     }

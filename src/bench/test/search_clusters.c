@@ -28,6 +28,8 @@
 #include "core/trace/property.h"
 #include "core/trace/summary.h"
 #include "systems/subject/session/machine_probe.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/writes.h"
 
 enum {
     REPEATS = 5,
@@ -295,6 +297,10 @@ static void take_seed(struct cluster_search *self, struct campaign_run *run) {
     results->total[TOTAL_CLUSTER_RUNS]++;
     results->total[TOTAL_FAULTS] += trial_of(run)->schedule.count;
     run_entry_note_setup(results, run);
+
+    const struct writes *writes = &system_state(&run->result.account)->writes;
+    results->total[TOTAL_CLUSTERS_REPEATING] += writes->repeated > 0;
+    results->total[TOTAL_CLUSTERS_RESTARTING] += writes->client_restarts > 0;
     if (run->result.has_started)
         results_add_checked(results, &verdict->unjudged);
 
@@ -443,6 +449,8 @@ void search_clusters_describe(const struct results *results, struct text *out) {
               faults, plural(faults));
     add_count(total[TOTAL_CLUSTERS_FAILED], "failed", out);
     add_count(total[TOTAL_CLUSTERS_NOT_REJOINED], "passed although a node did not rejoin", out);
+    add_count(total[TOTAL_CLUSTERS_REPEATING], "carried out a write more than once", out);
+    add_count(total[TOTAL_CLUSTERS_RESTARTING], "had to start a client again", out);
     add_count(total[TOTAL_CLUSTERS_UNPLAYABLE], "had a fault that found no node", out);
     add_count(total[TOTAL_CLUSTERS_IN_DOUBT], "missed a limit on a busy machine", out);
     add_count(total[TOTAL_CLUSTERS_OPEN], "had no verdict", out);

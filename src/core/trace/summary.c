@@ -31,7 +31,8 @@ struct summary summary_unmeasured(void) {
     return (struct summary){ .failover_us = SUMMARY_UNMEASURED,
                              .downtime_us = SUMMARY_UNMEASURED,
                              .split_brain_us = SUMMARY_UNMEASURED,
-                             .lost_writes = SUMMARY_UNMEASURED };
+                             .lost_writes = SUMMARY_UNMEASURED,
+.repeated_writes = SUMMARY_UNMEASURED };
 }
 
 /* Fills in the failover time, and what became of the leadership. */
@@ -215,7 +216,7 @@ bool summary_hides_claims(const struct summary *self) {
 }
 
 bool summary_downtime_is_provisional(const struct summary *self) {
-    return self->counts_writes && self->lost_writes == SUMMARY_UNMEASURED &&
+    return self->counts_writes && !self->stores_nothing && self->lost_writes == SUMMARY_UNMEASURED &&
            self->downtime_us != SUMMARY_UNMEASURED;
 }
 
@@ -337,6 +338,8 @@ void summary_describe_writes(const struct summary *self, struct text *out) {
     const char *ending = plural(self->acknowledged_writes);
     if (self->acknowledged_writes == 0)
         text_add(out, "no write was acknowledged");
+    else if (self->stores_nothing)
+        text_addf(out, "%s request%s answered, no data stored", all.data, ending);
     else if (self->lost_writes == SUMMARY_UNMEASURED)
         text_addf(out, "%s acknowledged write%s, not read back", all.data, ending);
     else

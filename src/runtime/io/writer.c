@@ -86,6 +86,8 @@ void writer_summary(struct writer *self, const char *key, const struct summary *
     writer_begin(self, key, '{');
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
         writer_measured(self, summary_info[number].key, summary_value(summary, number));
+    if (summary->counts_writes)
+        writer_measured(self, "repeated_writes", summary->repeated_writes);
 
     if (summary->app.is_measured)
         writer_measured(self, SUMMARY_APP_KEY, summary->app.downtime_us);

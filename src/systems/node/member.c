@@ -5,7 +5,7 @@
  * are shell commands: the service itself (JOB_START), one that prints the member's state, a
  * client that writes the numbers it is given, and one that reads them back.  It takes requests
  * from ringleader on stdin (freeze, thaw, shutdown, disk, clock, write, read), and reports on
- * stdout (state, state-fails, wrote, complaint, found, read, note, warning, error).  Times are real
+ * stdout (state, state-fails, wrote, complaint, client-exits, client-silent, found, read, note, warning, error).  Times are real
  * time.
  *
  * A fifth job may look numbers up: the request is `lookup`, and the report `looked-up`.  The
@@ -71,7 +71,7 @@ const char *const member_pattern_variables[] = { "RINGLEADER_WORKS", "RINGLEADER
 #define TICK_US (50 * US_PER_MS)
 #define RESTART_US (200 * US_PER_MS) /* of a state command or a client that has ended */
 #define UNKNOWN_US (3 * US_PER_S)    /* of silence: the state is `unknown` */
-#define STUCK_US (15 * US_PER_S)     /* a job that owes a line for so long is killed */
+#define STUCK_US (15 * US_PER_S)     /* a silent state command is then killed */
 
 static const char process_name[] = "ringleader-node";
 
@@ -80,6 +80,7 @@ struct job {
     pid_t pid;     /* and its group; 0: it does not run */
     bool exited;   /* with `status`; its output may still be unread */
     int status;
+    bool is_silent; /* a client owes an answer for too long, and ringleader knows */
     bool has_output;       /* since it was started */
     int64_t since_us;      /* it was started, got a request, wrote a line or ended */
     struct process io;     /* only its pipes and their buffers */
@@ -160,9 +161,14 @@ static bool next_line(struct process *io, struct text *out) {
 
 /* ---- jobs ------------------------------------------------------------------------------- */
 
+/* Does this job run all the time, and answer the numbers that it gets? */
+static bool is_client(enum member_job which) {
+    return which == JOB_WRITE || which == JOB_LOOKUP;
+}
+
 /* Does this job's stderr pass through us, so that we can tell why it fails? */
 static bool keeps_errors(enum member_job which) {
-    return which == JOB_WRITE || which == JOB_STATE;
+    return is_client(which) || which == JOB_STATE;
 }
 
 /* Starts a job in a shell, in a group of its own, with pipes for its stdin and stdout.  Only
@@ -215,7 +221,7 @@ static void start_job(struct member_process *self, enum member_job which) {
         (void)fcntl(errors[0], F_SETFL, O_NONBLOCK);
     }
 
-    if (which == JOB_WRITE || which == JOB_LOOKUP || (which == JOB_START && self->has_supervisor))
+    if (is_client(which) || (which == JOB_START && self->has_supervisor))
         return;
 
     close(in[1]);
@@ -313,8 +319,10 @@ static void end_job(struct member_process *self, enum member_job which) {
         return;
 
     (void)kill(-job->pid, SIGKILL);
-    if (which == JOB_STATE)
+    if (keeps_errors(which))
         copy_last_errors(job);
+    if (is_client(which))
+        report("client-exits ", text_temp("%d %s", job->status, job->last_error));
     if (which == JOB_STATE && !job->has_output && job->exited && job->status != 0)
         complain("state-fails ", job, text_temp("exits with %d", job->status));
 
@@ -323,7 +331,7 @@ static void end_job(struct member_process *self, enum member_job which) {
         set_state(self, ROLE_NAME_UNKNOWN);
     if (which == JOB_WRITE) {
         complain("complaint ", job,
-                 job->exited ? text_temp("exits with %d", job->status) : "does not answer");
+                 text_temp("exits with %d", job->status));
         answer_write(self, "unknown");
     }
     if (which == JOB_LOOKUP)
@@ -362,6 +370,7 @@ static void on_output(struct member_process *self, enum member_job which, const 
     }
 
     self->job[which].has_output = true;
+    self->job[which].is_silent = false;
     self->job[which].since_us = self->now_us;
     if (which == JOB_STATE)
         set_state(self, line);
@@ -371,6 +380,17 @@ static void on_output(struct member_process *self, enum member_job which, const 
         report("found ", line);
     if (which == JOB_LOOKUP)
         answer_lookup(self, line);
+}
+
+/* Tells ringleader, once, of a write that has had no answer for CLIENT_SILENT_US. */
+static void report_silence(struct member_process *self) {
+    struct job *client = &self->job[JOB_WRITE];
+    if (!self->writes || client->is_silent || self->now_us <= client->since_us + CLIENT_SILENT_US)
+        return;
+
+    client->is_silent = true;
+    complain("complaint ", client, "does not answer");
+    report("client-silent", "");
 }
 
 /* Looks after a job other than the service: starts it again if it should run, handles its lines,
@@ -404,11 +424,13 @@ static bool serve_job(struct member_process *self, enum member_job which) {
         on_output(self, which, rest.data);
     }
 
-    /* The writing client may be silent while it has no write to do.  A read has all numbers to
-     * fetch, and gets longer. */
-    const bool owes = which == JOB_LOOKUP ? self->looks_up : which != JOB_WRITE || self->writes;
+    if (which == JOB_WRITE)
+        report_silence(self);
+
+    /* A client that is stuck stays so, as an application would.  A read has all numbers to fetch,
+     * and gets longer than a state command. */
     const int64_t timeout_us = which == JOB_READ ? 4 * STUCK_US : STUCK_US;
-    if (job->exited || (owes && self->now_us > job->since_us + timeout_us))
+    if (job->exited || (!is_client(which) && self->now_us > job->since_us + timeout_us))
         end_job(self, which);
     return false;
 }

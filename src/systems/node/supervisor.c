@@ -278,6 +278,9 @@ static void follow_settings(struct supervisor *self) {
     rewind(self->settings_output);
     while (getline(&line, &bytes, self->settings_output) > 0) {
         line[strcspn(line, "\r\n")] = '\0';
+        char *free_text = self->settings.status == 0 ? line + strcspn(line, "=") : line;
+        redact_in_place(free_text, strlen(free_text));
+
         if (self->settings.status == 0)
             answer(text_temp("settings line %s", line));
         else if (line[0] != '\0')

@@ -257,6 +257,9 @@ struct node_set clients_next_reads(struct clients *self, struct node_set able,
                                      .until_us = self->newest_us - REPLICATION_US };
     }
 
+    if (self->stores_nothing)
+        reading->fresh = reading->readers;
+
     const struct node_set open =
         set_minus(reading->readers, set_or(reading->asked, reading->fresh));
     for (uint8_t i = 0; i < NODES_MAX && !is_late(self); i++) {
@@ -268,8 +271,11 @@ struct node_set clients_next_reads(struct clients *self, struct node_set able,
     }
 
     /* A new read replaces all that its client has found before. */
-    for (size_t i = 0; i < self->count && !set_is_empty(next); i++)
+    for (size_t i = 0; i < self->count && !set_is_empty(next); i++) {
         self->written[i].found_by = set_minus(self->written[i].found_by, next);
+        self->written[i].repeated_for = set_minus(self->written[i].repeated_for, next);
+    }
+
     reading->asked = set_or(reading->asked, next);
     reading->whole = set_minus(reading->whole, next);
     return next;
@@ -278,7 +284,11 @@ struct node_set clients_next_reads(struct clients *self, struct node_set able,
 void clients_found(struct clients *self, uint8_t client, uint64_t number) {
     if (self->client[client].reads != 1 || number == 0 || number > self->count)
         return;
-    self->written[number - 1].found_by = set_with(self->written[number - 1].found_by, client);
+
+    struct written *write = &self->written[number - 1];
+    if (set_has(write->found_by, client))
+        write->repeated_for = set_with(write->repeated_for, client);
+    write->found_by = set_with(write->found_by, client);
 }
 
 /* Does the client's read lack all that some node has acknowledged since the time that the reading
@@ -396,7 +406,7 @@ static uint8_t most_complete(const struct clients *self, struct node_set leaders
 
 /* Emits a LACKS event for each leader that has been read on its own. */
 static void report_lacks(struct clients *self) {
-    for (uint8_t node = 0; node < NODES_MAX; node++) {
+    for (uint8_t node = 0; node < NODES_MAX && !self->stores_nothing; node++) {
         if (!set_has(set_and(self->apart, self->reading.fresh), node))
             continue;
 
@@ -408,6 +418,23 @@ static void report_lacks(struct clients *self) {
         event.span_until_us = lack.until_us;
         self->sink->put(self->sink, &event);
     }
+}
+
+/* Reports the writes, acknowledged or not, that one of `readers` is the first to find twice. */
+static void report_repeated(struct clients *self, struct node_set readers) {
+    struct event event;
+    system_event_make(&event, self->now_us, SYSTEM_EVENT_REPEATED, NODE_NONE);
+    for (size_t i = 0; i < self->count; i++) {
+        struct written *write = &self->written[i];
+        if (write->is_repeated || set_is_empty(set_and(write->repeated_for, readers)))
+            continue;
+
+        write->is_repeated = true;
+        system_event(&event)->write_count++;
+    }
+
+    if (system_event(&event)->write_count > 0)
+        self->sink->put(self->sink, &event);
 }
 
 struct node_set clients_report(struct clients *self) {
@@ -448,14 +475,15 @@ struct node_set clients_report(struct clients *self) {
         reading->until_us = first_us - REPLICATION_US;
     }
 
-    if (!report_lost(self, is_apart ? set_of(most_complete(self, readers)) : readers))
+    if (!self->stores_nothing && !report_lost(self, is_apart ? set_of(most_complete(self, readers)) : readers))
         return SET_EMPTY;
     if (!lookups_report(&self->lookups, fate_of, self, self->sink, self->now_us))
         return SET_EMPTY;
 
     report_lacks(self);
+    report_repeated(self, readers);
     system_event_make(&event, self->now_us, SYSTEM_EVENT_READ, NODE_NONE);
-    own->readers = readers;
+    own->readers = self->stores_nothing ? SET_EMPTY : readers;
     own->checked_until_us = reading->until_us;
     own->read_count = self->lookups.answered;
     self->sink->put(self->sink, &event);

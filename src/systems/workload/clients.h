@@ -29,10 +29,11 @@
 struct written {
     int64_t asked_us, acknowledged_us; /* TIME_NEVER: not acknowledged */
     struct node_set found_by;          /* in their last read */
+    struct node_set repeated_for; /* those of them that have found it more than once */
     uint8_t client;                    /* that wrote it */
     uint8_t node;                      /* with by_leader as in struct write_span */
     bool by_leader;
-    bool is_lost; /* and reported as that */
+    bool is_lost, is_repeated; /* and reported as that */
 };
 
 /* Writes of one node, or of one client, that become one event. */
@@ -58,6 +59,7 @@ struct clients {
     struct written *written; /* owned; number n is [n - 1] */
     size_t count, capacity;
     bool no_memory;
+    bool stores_nothing; /* set by the owner: a reading needs no reads, and finds no loss */
     bool has_many_leaders; /* set by the owner: a fresh read has a later write of each of them */
     int64_t newest_us;     /* when the newest acknowledged write was asked for; 0: none was */
     struct client client[CLIENTS_MAX];
@@ -121,8 +123,8 @@ void clients_found(struct clients *self, uint8_t client, uint64_t number);
 void clients_read(struct clients *self, uint8_t client, bool whole);
 
 /* Three batches for each client, both acknowledged and lost; the lost ones that end before those;
- * stale reads; what leaders lack; and the READ. */
-enum { CLIENTS_EVENTS_MAX = 8 * CLIENTS_MAX + LOOKUPS_EVENTS_MAX + NODES_MAX + 1 };
+ * stale reads; what leaders lack; REPEATED; and the READ. */
+enum { CLIENTS_EVENTS_MAX = 8 * CLIENTS_MAX + LOOKUPS_EVENTS_MAX + NODES_MAX + 2 };
 /* Emits what is due, at most CLIENTS_EVENTS_MAX events; call it ten times a second.  Returns the
  * clients whose reads it has just given up on. */
 struct node_set clients_report(struct clients *self);

@@ -14,6 +14,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "runtime/program/process.h"
+#include "runtime/program/redact.h"
 #include "runtime/threads/sys.h"
 #include "systems/node/supervisor.h"
 
@@ -79,7 +80,7 @@ static void report_failure(const struct requests *self, const struct running_req
     char tail[TAIL_BYTES];
     const off_t bytes = output_bytes(request);
     const ssize_t length =
-        pread(request->output, tail, sizeof tail, bytes > TAIL_BYTES ? bytes - TAIL_BYTES : 0);
+        redact_pread(request->output, tail, sizeof tail, bytes > TAIL_BYTES ? bytes - TAIL_BYTES : 0);
 
     struct text words = text_local(WORDS_BYTES);
     if (length > 0)

@@ -2,6 +2,7 @@
 #include "systems/workload/workload.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/macros.h"
@@ -20,6 +21,7 @@
 #include "systems/node/members.h"
 #include "systems/node/query.h"
 #include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/events.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/workload/clients.h"
 #include "systems/workload/lookups.h"
@@ -33,6 +35,7 @@ void workload_init(struct workload *self, struct members *members, const struct 
     self->members = members;
     self->network = network;
     self->clients.sink = sink;
+    self->clients.stores_nothing = self->setup->stores_nothing;
     self->clients.has_many_leaders = query_has_many_leaders(self->host);
 }
 
@@ -53,6 +56,22 @@ void workload_forget(struct workload *self, uint8_t id) {
 
 /* ---- answers ---- */
 
+/* `words` are the status and the last line of a client that has exited, or "".  While the cluster
+ * starts, its complaint tells of that instead. */
+static void emit_mishap(struct workload *self, enum system_event_kind kind, uint8_t client,
+                        const char *words) {
+    if (!self->is_measuring)
+        return;
+
+    struct ring *ring = &self->host->sim.ring;
+    struct event event;
+    char *line;
+    system_event_make(&event, ring->now_us, kind, node_of_client(client));
+    system_event(&event)->exit_status = (uint8_t)strtoul(words, &line, 10);
+    text_copy(event.own_text, sizeof event.own_text, line + strspn(line, " "));
+    ring_emit(ring, &event);
+}
+
 bool workload_take_client_line(struct workload *self, uint8_t client, const char *line) {
     char answer[24] = "", node[24] = "";
     (void)sscanf(line, "%*s %23s %23s", answer, node);
@@ -68,6 +87,10 @@ bool workload_take_client_line(struct workload *self, uint8_t client, const char
                                         : text_equal(answer, "missing") ? LOOKUP_MISSING
                                                                         : LOOKUP_UNKNOWN;
         clients_looked_up(clients_of(self), client, said, query_node_named(self->host, node));
+    } else if (text_starts(line, "client-exits ")) {
+        emit_mishap(self, SYSTEM_EVENT_CLIENT_EXIT, client, line + strlen("client-exits "));
+    } else if (text_equal(line, "client-silent")) {
+        emit_mishap(self, SYSTEM_EVENT_CLIENT_SILENT, client, "");
     } else if (text_starts(line, "complaint ")) {
         text_copy(self->complaint[client], sizeof self->complaint[client],
                   line + strlen("complaint "));
@@ -128,6 +151,7 @@ void workload_report(struct workload *self) {
 /* ---- writing ---- */
 
 void workload_drive_client(struct workload *self, uint8_t client, bool is_ready) {
+    self->is_measuring = is_ready;
     if (client != CLIENT_OUTSIDE && !set_has(header_client_nodes(&self->host->header), client))
         return;
 

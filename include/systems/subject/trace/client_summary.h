@@ -16,6 +16,7 @@
 struct client_summary {
     bool has_outside_client;                 /* the summary's downtime is that of this client */
     int64_t client_downtime_us[CLIENTS_MAX]; /* by node, and at CLIENT_OUTSIDE */
+    uint64_t restarts, unanswered; /* as in struct writes */
     int64_t stale_reads;
     struct stale_stretch longest_stale; /* only if stale_reads > 0 */
 };
@@ -31,6 +32,9 @@ bool client_summary_of_store(const struct state *state, int64_t now_us, struct s
 /* Writes "downtime of each client: 10.1 s on A, 0 s on B, 0.8 s outside the cluster".  Nothing if
  * no client had any. */
 void summary_describe_clients(const struct summary *self, struct text *out);
+/* Writes a line each on repeated writes, restarts of clients and unanswered writes, if there were
+ * any.  Each begins with `prefix`. */
+void summary_describe_mishaps(const struct summary *self, const char *prefix, struct text *out);
 /* Writes the stale reads as stale_describe() does, or "stale reads not measured". */
 void summary_describe_stale(const struct summary *self, struct text *out);
 

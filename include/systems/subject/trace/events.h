@@ -15,6 +15,9 @@ enum system_event_kind {
     SYSTEM_EVENT_SERVED,
     SYSTEM_EVENT_STALE,
     SYSTEM_EVENT_LACKS,
+    SYSTEM_EVENT_REPEATED,
+    SYSTEM_EVENT_CLIENT_EXIT,
+    SYSTEM_EVENT_CLIENT_SILENT,
     SYSTEM_EVENT_EXEC,
     SYSTEM_EVENT_IMPACT,
     SYSTEM_EVENT_ACTION,
@@ -62,7 +65,7 @@ extern const char *const fence_action_words[FENCE_ACTION_COUNT];
  *   own_text  EXEC: what runs, as a shell would take it.  WORK: how the line begins.  EXIT ACTION
  *             MANAGER SERVER: its last words, or the reason.  SEARCHED: the line that was found.
  *             SETTING: NAME=VALUE
- *             APP_EXIT: its last words.  APP_UNSERVED: the error that keeps coming
+ *             APP_EXIT CLIENT_EXIT: its last words.  APP_UNSERVED: the error that keeps coming
  *   own_name  WORK: the lock, which is what the named groups have matched.  ACTION: its name
  */
 struct system_event {
@@ -73,14 +76,14 @@ struct system_event {
         uint32_t action_status;   /* ACTION MANAGER SERVER: as a shell reports an exit */
     };
     union {
-        uint32_t write_count;   /* ACKNOWLEDGED LOST LACKS SERVED: how many writes */
+        uint32_t write_count;   /* ACKNOWLEDGED LOST LACKS SERVED REPEATED: how many writes */
         uint32_t read_count;    /* STALE: how many reads.  READ: the lookups answered so far */
         uint32_t merged_lines;  /* WORK: further lines just before it, which have no event */
         uint32_t process_count; /* MANAGER SERVER: how many were killed or paused */
         uint32_t impact_count;  /* IMPACT: how many, since the last such event of the node */
     };
     union {
-        struct node_set readers; /* READ: the nodes whose clients have read */
+        struct node_set readers; /* READ: the nodes that have read; none if nothing is stored */
         uint8_t server;          /* STALE: it answered.  APP_UNSERVED: it is awaited.  NODE_NONE */
         uint8_t fenced_by;       /* FENCE: the node that has asked for it */
     };
@@ -89,7 +92,7 @@ struct system_event {
         bool is_of_request;       /* APP_UNSERVED: the error is that of --request */
         uint8_t work_kind;        /* WORK: enum work_kind */
         uint8_t impact;           /* IMPACT: enum impact */
-        uint8_t exit_status;      /* EXIT APP_EXIT: as a shell reports it */
+        uint8_t exit_status;      /* EXIT APP_EXIT CLIENT_EXIT: as a shell reports it */
         uint8_t search_result;    /* SEARCHED: enum search_result */
         uint8_t setting_source;   /* SETTING: enum setting_source */
         uint8_t action_stage;     /* ACTION: enum action_stage */

@@ -15,6 +15,7 @@ struct stretch_listener; /* see trace/summary_source.h */
 #define WRITE_EVERY_US (100 * US_PER_MS) /* how often a client writes at most */
 #define WRITES_GAP_US (500 * US_PER_MS)  /* a shorter time between two writes is not a pause */
 #define WRITES_LAG_US (1500 * US_PER_MS) /* an acknowledged write has its event by then */
+#define CLIENT_SILENT_US (15 * US_PER_S) /* a write that has no answer for so long is told */
 enum { WRITE_SPANS_MAX = 96 };           /* of older spans only the cost is kept */
 enum { CLIENT_SPANS_MAX = 2 * WRITE_SPANS_MAX };
 
@@ -69,12 +70,14 @@ struct client_writes {
     int64_t last_us, last_asked_us; /* when its last such write was acknowledged, and asked for */
     int64_t reported_us;            /* the first acknowledgement in the event that told of it */
     int64_t unbroken_us;            /* the first since its last pause */
+    int64_t exited_us; /* when it last exited; 0: never */
     struct write_cost past;         /* as in struct writes, and counted up to the same time */
 };
 
 /* Part of struct state. */
 struct writes {
     bool has_many_leaders;
+    bool stores_nothing; /* so no write is lost, nor known to be kept */
     bool has_outside;     /* there is an outside client, so the pauses in a cost are its own */
     int64_t ready_us;     /* costs count from then; 0 for other nodes; TIME_NEVER: still starting */
     int64_t last_us;      /* the last acknowledgement */
@@ -83,6 +86,8 @@ struct writes {
     int64_t faulted_us;   /* the last command that acted on nodes or links */
     int64_t separated_us; /* see writes_measured_us(); 0: it has not happened */
     uint64_t acknowledged, lost;
+    uint64_t repeated; /* writes that were carried out more than once */
+    uint64_t client_restarts, unanswered; /* the latter: writes, for CLIENT_SILENT_US */
     struct node_writes {
         uint64_t acknowledged, lost;
         struct write_span lost_span; /* from its first lost write to its last */
@@ -143,6 +148,8 @@ void writes_describe(const struct writes *self, struct text *out);
 /* "1,616 acknowledged writes found lost, written to A from 16.0 s to 51.2 s".  It is for the
  * middle of a run, where a total of all writes would differ from that in the verdict. */
 void writes_describe_loss(const struct writes *self, struct text *out);
+/* "2 writes were carried out more than once" */
+void writes_describe_repeated(uint64_t count, struct text *out);
 /* "A lacks 200 writes acknowledged from 16.0 s to 51.2 s" */
 void writes_describe_lack(uint8_t node, const struct write_lack *lack, struct text *out);
 /* Writes " from 16.0 s to 51.2 s", or " at 16.0 s". */

@@ -174,6 +174,8 @@ const struct own_reason judge_not_read_back = {
     .doubt = "the latest writes were not read back",
 };
 
+static const struct own_reason no_data = { .words = "the system stores no data" };
+
 static const struct own_reason no_lookup = {
     .words = "no `lookup` was answered with `found` or `missing`",
     .forbids_pass = true,
@@ -210,6 +212,9 @@ static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
     } else if (limits_stale && own->stale.lookups == 0) {
         out.why[PROPERTY_R1] = UNJUDGED_OWN;
         out.own = &no_lookup;
+    } else if (own->writes.stores_nothing) {
+        out.why[PROPERTY_W1] = UNJUDGED_OWN;
+        out.own = &no_data;
     }
 
     return out;

@@ -7,6 +7,7 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
+#include "core/trace/summary.h"
 #include "report/captions.h"
 #include "report/document.h"
 #include "report/phrases.h"
@@ -89,7 +90,17 @@ bool sandbox_record_event(const struct run_record *record, const struct event *e
            system_state(&record->state)->node[event->node].is_switched_on;
 }
 
+static void write_client(const struct system_setup *setup, struct writer *out) {
+    writer_begin(out, "client", '{');
+    writer_put(out, "yours", setup->has_users_client);
+    writer_put(out, "name", setup->driver[0] != '\0' ? setup->driver : NULL);
+    writer_measured(out, "timeout_us", setup->driver_timeout_us > 0 ? setup->driver_timeout_us : SUMMARY_UNMEASURED);
+    writer_end(out);
+}
+
 void sandbox_write_setup(const struct trace_header *header, struct writer *out) {
     writer_put(out, "system", system_setup(header)->system);
     writer_put(out, "timeouts", system_setup(header)->timeouts);
+    if (system_setup(header)->has_clients)
+        write_client(system_setup(header), out);
 }

@@ -80,6 +80,7 @@ static void define_numbers(const struct trace_header *header, struct report_phra
         definition[SUMMARY_SPLIT_BRAIN] =
             "The total time in which two leaders both acknowledged writes.";
     definition[SUMMARY_LOST_WRITES] =
+        system_setup(header)->stores_nothing ? "This system stores no data." :
         "Writes that were acknowledged, but were missing when they were read back.";
 
     phrases->harmless_claims = "The clients of this test never had writes acknowledged by both, so "
@@ -142,6 +143,29 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
 
 /* ---- sections ---- */
 
+/* Writes lines that say which client has measured, and what has happened to it. */
+static void describe_measuring(const struct summary *summary, const struct trace_header *header,
+                               struct text *out) {
+    if (summary->downtime_us != SUMMARY_UNMEASURED)
+        header_add_client(header, out);
+    text_add_char(out, '\n');
+    summary_describe_mishaps(summary, "", out);
+}
+
+static void add_client_remarks(struct document *document, const struct summary *summary,
+                               const struct trace_header *header) {
+    struct text lines = text_local(600);
+    describe_measuring(summary, header, &lines);
+
+    for (const char *at = lines.data, *end = at + lines.length; at < end;) {
+        size_t length;
+        const char *line = text_next_line(&at, end, &length);
+        if (length > 0)
+            document_add(document, BLOCK_PARAGRAPH, "%c%.*s.", toupper((unsigned char)line[0]),
+                         (int)length - 1, line + 1);
+    }
+}
+
 /* Gives the downtime of each client, and the stale reads. */
 static void add_clients(struct document *document, const struct summary *summary) {
     struct text clients = text_local(300), stale = text_local(200);
@@ -166,6 +190,7 @@ static bool is_failover_seen_late(const struct summary *summary) {
 
 static void add_notes(struct document *document, const struct summary *summary,
                       const struct trace_header *header) {
+    add_client_remarks(document, summary, header);
     if (summary->counts_writes)
         add_clients(document, summary);
     sections_add_claims(document, summary, header);
@@ -227,6 +252,8 @@ static void describe_clients(const struct summary *summary, bool with_details, s
 static void describe_result(const struct ended_run *run, struct text *remarks,
                             struct text *details) {
     const struct writes *writes = writes_of(run);
+    describe_measuring(run->summary, run->header, remarks);
+
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (!set_has(writes->read_apart, node))
             continue;
@@ -276,7 +303,7 @@ static void write_result(const struct ended_run *run, struct writer *out) {
     const struct write_cost cost = writes_cost(writes, 0, run->end_us);
     writer_begin(out, "writes", '{');
     writer_put(out, "acknowledged", writes->acknowledged);
-    writer_put(out, "lost", writes->lost);
+    writer_measured(out, "lost", writes->stores_nothing ? SUMMARY_UNMEASURED : (int64_t)writes->lost);
     writer_put(out, "outage_us", cost.pause_us);
     writer_put(out, "outage_from_us", cost.pause_from_us);
     writer_put(out, "two_writers_us", cost.two_us);

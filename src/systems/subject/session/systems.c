@@ -166,7 +166,8 @@ static bool has_client(const struct system_file *file, const struct settings *se
 }
 
 /* Sets *out to whether the clients do what this setting, whose value is yes or no, is about.  The
- * user decides, or else the line of that name in the file, unless --client replaces its client. */
+ * user decides, or else the line of that name in the file.  But the file cannot know whether the
+ * command of --client has the verb `lookup`. */
 static enum err choose_for_clients(const struct system_file *file, const struct settings *settings,
                                    enum setting setting, bool *out, struct err_info *info) {
     const bool is_files_client = system_setup(settings)->client[0] == '\0';
@@ -177,7 +178,8 @@ static enum err choose_for_clients(const struct system_file *file, const struct 
 
     const bool is_given = settings_have(settings, setting);
     const struct programs *chosen = is_given ? &settings->programs : &own.programs;
-    *out = (is_given || is_files_client) &&
+    const bool file_decides = is_files_client || (setting == SETTING_OUTSIDE_CLIENT && system_setup(settings)->has_users_client);
+    *out = (is_given || file_decides) &&
            text_equal(setting == SETTING_LOOKUP ? programs_setup(chosen)->lookup
                                                 : programs_setup(chosen)->outside_client,
                       "yes");
@@ -186,6 +188,25 @@ static enum err choose_for_clients(const struct system_file *file, const struct 
                             setting_word(setting), system_file_value(file, "system").data);
 
     return ERR_NONE;
+}
+
+/* Notes whose client writes, and what the file says of its own. */
+static enum err identify_client(const struct system_file *file, struct system_setup *setup,
+                                struct err_info *info) {
+    setup->has_users_client = setup->has_clients && setup->client[0] != '\0';
+    if (!setup->has_clients || setup->has_users_client)
+        return ERR_NONE;
+
+    const struct head_value name = system_file_value(file, "client"),
+                            timeout = system_file_value(file, "client-timeout");
+    text_copy(setup->driver, sizeof setup->driver, text_equal(name.data, "yes") ? "" : name.data);
+    setup->stores_nothing = text_equal(system_file_value(file, "stores-data").data, "no");
+    if (timeout.data[0] == '\0' ||
+        text_parse_duration(timeout.data, strlen(timeout.data), &setup->driver_timeout_us))
+        return ERR_NONE;
+
+    return err_describe(info, ERR_USAGE, "%s: `# client-timeout: %s`: expected " DURATION_SYNTAX,
+                        system_file_value(file, "system").data, timeout.data);
 }
 
 /* Fills in which clients the run has, and checks that they can do what the settings ask for. */
@@ -198,10 +219,12 @@ static enum err choose_clients(const struct system_file *file, struct settings *
         return err_describe(
             info, ERR_USAGE,
             "--max-lost needs a store with a client, and nobody writes in this run");
-    if (programs_are_service(&settings->programs))
-        return ERR_NONE;
 
-    enum err err = choose_for_clients(file, settings, SETTING_OUTSIDE_CLIENT,
+    enum err err = identify_client(file, setup, info);
+    if (err != ERR_NONE || programs_are_service(&settings->programs))
+        return err;
+
+    err = choose_for_clients(file, settings, SETTING_OUTSIDE_CLIENT,
                                       &setup->has_outside_client, info);
     if (err == ERR_NONE)
         err = choose_for_clients(file, settings, SETTING_LOOKUP, &setup->has_lookups, info);

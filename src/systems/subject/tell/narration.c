@@ -48,6 +48,12 @@ bool narrate_system_event(struct narration_sink *sink, const struct state *befor
                        was_down ? "your application is served again"
                                 : "your application is not served");
 
+    /* Of a client that keeps exiting, only the first exit is told. */
+    if (kind == SYSTEM_EVENT_CLIENT_EXIT && !sink->is_verbose) {
+        const struct client_writes *client = &system_state(before)->writes.client[client_of_node(event->node)];
+        return client->exited_us > client->last_us;
+    }
+
     if (kind == SYSTEM_EVENT_STALE && !sink->is_verbose) {
         stale_batch_add(&untold[stale_stretch_of(event).client], event);
         return true;

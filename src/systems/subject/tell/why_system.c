@@ -99,7 +99,7 @@ void why_system_node(const struct view *view, uint8_t node, int64_t now_us, stru
     if (!state->node[node].started)
         return;
 
-    if (system->has_clients)
+    if (system->has_clients && !system->writes.stores_nothing)
         why_fact(out, "writes", "%s acknowledged, %s lost",
                  short_count(system->writes.node[node].acknowledged).data,
                  short_count(system->writes.node[node].lost).data);
@@ -132,6 +132,9 @@ static const char *const own_meanings[SYSTEM_EVENT_NONE + 1] = {
     [SYSTEM_EVENT_LACKS] =
         "several nodes went on leading, so each was read with no link to the others. If "
         "this one is kept, what it lacks is lost",
+    [SYSTEM_EVENT_REPEATED] = "a read has found them twice, as when a client sends again what has had no answer",
+    [SYSTEM_EVENT_CLIENT_EXIT] = "the new client makes new connections, which can shorten its downtime",
+    [SYSTEM_EVENT_CLIENT_SILENT] = "it is not restarted, and gets no other write until it answers",
     [SYSTEM_EVENT_EXEC] =
         "somebody ran this command inside the node; what it did is known only by its "
         "effects",

@@ -47,8 +47,12 @@ static void take_writes(struct summary *self, const struct state *state, int64_t
     self->longest = state_write_outage(state, 0, now_us);
     self->split_brain_us = cost.two_us;
     self->split_nodes = cost.two_nodes;
-    if (writes->lost > 0 || writes_are_checked(writes))
+
+    const bool are_checked = writes_are_checked(writes) && !writes->stores_nothing;
+    if (writes->lost > 0 || are_checked)
         self->lost_writes = (int64_t)writes->lost;
+    if (writes->repeated > 0 || are_checked)
+        self->repeated_writes = (int64_t)writes->repeated;
     take_clients(self, state, now_us);
 }
 
@@ -58,11 +62,14 @@ static void measure(struct summary *self, const struct state *state, int64_t now
         return;
 
     self->counts_writes = true;
+    self->stores_nothing = own->writes.stores_nothing;
     self->acknowledged_writes = own->writes.acknowledged;
     self->downtime_place = own->writes.has_outside ? "outside" : NULL;
 
     struct client_summary *clients = client_summary(self);
     clients->has_outside_client = own->writes.has_outside;
+    clients->restarts = own->writes.client_restarts;
+    clients->unanswered = own->writes.unanswered;
     clients->stale_reads = SUMMARY_UNMEASURED;
     for (uint8_t client = 0; client < CLIENTS_MAX; client++)
         clients->client_downtime_us[client] = SUMMARY_UNMEASURED;
@@ -146,6 +153,26 @@ void summary_describe_clients(const struct summary *self, struct text *out) {
     }
 }
 
+void summary_describe_mishaps(const struct summary *self, const char *prefix, struct text *out) {
+    const struct client_summary *clients = client_summary(self);
+    if (!self->counts_writes)
+        return;
+
+    if (self->repeated_writes > 0) {
+        text_add(out, prefix);
+        writes_describe_repeated((uint64_t)self->repeated_writes, out);
+        text_add_char(out, '\n');
+    }
+
+    if (clients->restarts > 0)
+        text_addf(out, "%s%s client%s exited and had to be started again\n", prefix,
+                  short_count(clients->restarts).data, plural(clients->restarts));
+    if (clients->unanswered > 0)
+        text_addf(out, "%s%s write%s kept a client waiting for more than %s\n", prefix,
+                  short_count(clients->unanswered).data, plural(clients->unanswered),
+                  short_seconds(CLIENT_SILENT_US).data);
+}
+
 void summary_describe_stale(const struct summary *self, struct text *out) {
     const struct client_summary *clients = client_summary(self);
     if (!self->counts_writes || clients->stale_reads == SUMMARY_UNMEASURED)
@@ -173,6 +200,7 @@ static void put_clients(struct writer *self, const struct summary *summary) {
     }
 
     writer_end(self);
+    writer_put(self, "restarts", clients->restarts);
     writer_measured(self, "stale_reads", clients->stale_reads);
     if (clients->stale_reads > 0) {
         writer_begin(self, "longest_stale", '{');

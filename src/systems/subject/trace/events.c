@@ -21,9 +21,27 @@
 const char *const fence_action_words[FENCE_ACTION_COUNT] = { "off", "reboot", "on" };
 
 static void describe_read(const struct event *event, struct text *out) {
-    text_addf(out, "the writes up to %s are read back, through %s",
-              short_seconds(system_event(event)->checked_until_us).data,
-              short_set(system_event(event)->readers).data);
+    const struct system_event *own = system_event(event);
+    text_addf(out, "the writes up to %s are ", short_seconds(own->checked_until_us).data);
+    if (set_is_empty(own->readers))
+        text_add(out, "counted");
+    else
+        text_addf(out, "read back, through %s", short_set(own->readers).data);
+}
+
+static void describe_repeated(const struct event *event, struct text *out) {
+    writes_describe_repeated(system_event(event)->write_count, out);
+}
+
+static void describe_client_exit(const struct event *event, struct text *out) {
+    text_addf(out, "%s exits with %d, and is started again%s%s",
+              client_name(client_of_node(event->node)).data, system_event(event)->exit_status,
+              event->own_text[0] != '\0' ? ": " : "", event->own_text);
+}
+
+static void describe_client_silent(const struct event *event, struct text *out) {
+    text_addf(out, "%s has been waiting with one write for %s",
+              client_name(client_of_node(event->node)).data, short_seconds(CLIENT_SILENT_US).data);
 }
 
 static void describe_fence(const struct event *event, struct text *out) {
@@ -135,6 +153,27 @@ const struct event_info system_events[] = {
                          POSITIVE_TIME("from_us", event.span_from_us, SET),
                          POSITIVE_TIME("until_us", event.span_until_us, SET)),
         .describe = writes_describe_event,
+    },
+    [SYSTEM_EVENT_REPEATED] = {
+        .name = "repeated",
+        .traits = OF_RING,
+        .help = "writes were carried out more than once",
+        .fields = FIELDS(NUMBER("count", ours.write_count, ALWAYS)),
+        .describe = describe_repeated,
+    },
+    [SYSTEM_EVENT_CLIENT_EXIT] = {
+        .name = "client_exit",
+        .help = "a client ended by itself, and is started again",
+        .fields = FIELDS(CLIENT,
+                         RANGE("status", ours.exit_status, 0, UINT8_MAX, ALWAYS),
+                         FIELD("line", TEXT, event.own_text, SET)),
+        .describe = describe_client_exit,
+    },
+    [SYSTEM_EVENT_CLIENT_SILENT] = {
+        .name = "client_waits",
+        .help = "a client has not answered a write for 15 s",
+        .fields = FIELDS(CLIENT),
+        .describe = describe_client_silent,
     },
     [SYSTEM_EVENT_EXEC] = {
         .name = "exec",

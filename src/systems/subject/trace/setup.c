@@ -5,6 +5,7 @@
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "core/trace/kinds.h"
+#include "core/trace/summary.h"
 #include "core/trace/voters.h"
 
 bool programs_are_service(const struct programs *programs) {
@@ -51,6 +52,17 @@ const char *setup_timeouts_words(const struct system_setup *setup) {
     if (setup->config_paths[0] == '\0')
         return are_short ? "short timeouts" : "default timeouts";
     return are_short ? "your configuration, otherwise short timeouts" : "your configuration";
+}
+
+void header_add_client(const struct trace_header *header, struct text *out) {
+    const struct system_setup *setup = system_setup(header);
+    if (!setup->has_users_client && setup->driver[0] == '\0')
+        return;
+
+    text_addf(out, "the %sdowntime was measured with %s", setup->store_nodes > 0 ? "store's " : "",
+              setup->has_users_client ? "your own client (--client)" : setup->driver);
+    if (setup->driver_timeout_us > 0)
+        text_addf(out, " and a timeout of %s", summary_time(setup->driver_timeout_us).data);
 }
 
 void header_add_system(const struct trace_header *header, struct text *out) {

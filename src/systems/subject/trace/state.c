@@ -36,6 +36,7 @@ static void begin_system(struct state *state, const struct trace_header *header)
 
     own->writes = (struct writes){
         .has_many_leaders = header_has_many_primaries(header),
+        .stores_nothing = system_setup(header)->stores_nothing,
         .has_outside = system_setup(header)->has_outside_client,
         .ready_us = TIME_NEVER,
         .asked_us = TIME_NEVER,

@@ -326,6 +326,15 @@ void writes_event(struct writes *self, const struct event *event) {
         self->node[event->node].lack = lack_of(event);
     }
 
+    if (kind == SYSTEM_EVENT_REPEATED)
+        self->repeated += own->write_count;
+    if (kind == SYSTEM_EVENT_CLIENT_SILENT)
+        self->unanswered++;
+    if (kind == SYSTEM_EVENT_CLIENT_EXIT) {
+        self->client_restarts++;
+        self->client[client_of_node(event->node)].exited_us = event->t_us;
+    }
+
     if (kind == SYSTEM_EVENT_SERVED)
         add_served(self, event);
     if (kind != SYSTEM_EVENT_ACKNOWLEDGED && kind != SYSTEM_EVENT_LOST)
@@ -481,7 +490,7 @@ void writes_describe(const struct writes *self, struct text *out) {
     text_addf(out, "%s acknowledged", short_count(self->acknowledged).data);
     if (self->lost > 0)
         text_addf(out, ", %s of them lost", short_count(self->lost).data);
-    else if (writes_read_back(self))
+    else if (writes_read_back(self) && !self->stores_nothing)
         text_add(out, ", none of them lost");
     describe_lost_spans(self, out);
 }
@@ -490,6 +499,11 @@ void writes_describe_loss(const struct writes *self, struct text *out) {
     text_addf(out, "%s acknowledged write%s found lost", short_count(self->lost).data,
               plural(self->lost));
     describe_lost_spans(self, out);
+}
+
+void writes_describe_repeated(uint64_t count, struct text *out) {
+    text_addf(out, "%s %s carried out more than once", short_count(count).data,
+              count == 1 ? "write was" : "writes were");
 }
 
 void writes_describe_event(const struct event *event, struct text *out) {
