@@ -21,7 +21,8 @@
 struct ended_run {
     const struct trace_header *header;
     const struct summary *summary;
-    const void *own_state; /* state.own at end_us; zeroes if it could not begin */
+    const struct summary *store; /* of a service's store; it counts no writes if there is none */
+    const void *own_state;       /* state.own at end_us; zeroes if it could not begin */
     int64_t end_us;
     int exit;
     enum property violated; /* the one that the reason of the verdict tells of, or PROPERTY_COUNT */

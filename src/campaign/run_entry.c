@@ -45,6 +45,7 @@ static struct ended_run ended_run_of(const struct campaign_run *run) {
     return (struct ended_run){
         .header = &run->spec.header,
         .summary = &result->verdict.summary,
+        .store = &result->verdict.store,
         .own_state = result->account.own,
         .end_us = result->end_us,
         .exit = result->verdict.exit,

@@ -69,9 +69,9 @@ struct test_request {
     X(CLUSTERS_IN_DOUBT, "clusters_in_doubt", SUM)                                                 \
     X(CLUSTERS_OPEN, "clusters_open", SUM)                                                         \
     X(CLUSTERS_NOT_REJOINED, "clusters_not_rejoined", SUM) /* among those that have passed */      \
-    X(CLUSTERS_REPEATING, "clusters_with_repeated_writes", SUM) \
-    X(CLUSTERS_RESTARTING, "clusters_with_client_restarts", SUM) \
-    X(CLUSTERS_NEEDED, "clusters_needed", MAXIMUM)         /* so many must pass */
+    X(CLUSTERS_REPEATING, "clusters_with_repeated_writes", SUM)                                    \
+    X(CLUSTERS_RESTARTING, "clusters_with_client_restarts", SUM)                                   \
+    X(CLUSTERS_NEEDED, "clusters_needed", MAXIMUM) /* so many must pass */
 
 /* Those of search_model(). */
 #define MODEL_TOTALS(X) X(MODEL_STATES, "model_states", SUM)

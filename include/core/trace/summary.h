@@ -72,7 +72,7 @@ struct summary {
     bool has_many_leaders; /* then claimed_us is for how long primaries were apart */
     bool counts_writes;    /* it is measured by writes, so that some can be lost */
     bool is_polled;        /* the nodes were asked for their roles from time to time */
-    bool stores_nothing; /* the writes are not kept, so lost_writes stays unmeasured */
+    bool stores_nothing;   /* the writes are not kept, so lost_writes stays unmeasured */
     uint64_t acknowledged_writes;
     int64_t repeated_writes; /* carried out more than once; may be SUMMARY_UNMEASURED */
     uint64_t failovers;

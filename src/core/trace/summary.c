@@ -32,7 +32,7 @@ struct summary summary_unmeasured(void) {
                              .downtime_us = SUMMARY_UNMEASURED,
                              .split_brain_us = SUMMARY_UNMEASURED,
                              .lost_writes = SUMMARY_UNMEASURED,
-.repeated_writes = SUMMARY_UNMEASURED };
+                             .repeated_writes = SUMMARY_UNMEASURED };
 }
 
 /* Fills in the failover time, and what became of the leadership. */
@@ -216,8 +216,8 @@ bool summary_hides_claims(const struct summary *self) {
 }
 
 bool summary_downtime_is_provisional(const struct summary *self) {
-    return self->counts_writes && !self->stores_nothing && self->lost_writes == SUMMARY_UNMEASURED &&
-           self->downtime_us != SUMMARY_UNMEASURED;
+    return self->counts_writes && !self->stores_nothing &&
+           self->lost_writes == SUMMARY_UNMEASURED && self->downtime_us != SUMMARY_UNMEASURED;
 }
 
 /* ---- words ---- */

@@ -80,7 +80,8 @@ static bool is_ordinary(const char *secret, size_t length) {
         digits += isdigit((unsigned char)secret[i]) != 0;
     }
 
-    return length <= TINY_BYTES || (length <= WORD_BYTES && (letters == length || digits == length));
+    return length <= TINY_BYTES ||
+           (length <= WORD_BYTES && (letters == length || digits == length));
 }
 
 static bool follows_label(struct byte_range text, const char *place) {
@@ -140,7 +141,8 @@ void redact_add(struct text *out, const char *bytes, size_t length) {
     const size_t before = out->length;
     text_add_n(out, bytes, length);
     if (out->length > before && list_length > 0)
-        hide((struct byte_range){ bytes, bytes + length }, out->data + before, out->length - before);
+        hide((struct byte_range){ bytes, bytes + length }, out->data + before,
+             out->length - before);
 }
 
 ssize_t redact_pread(int fd, char *out, size_t bytes, int64_t offset) {

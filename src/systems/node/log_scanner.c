@@ -154,7 +154,9 @@ static enum search_result scan(struct scanned_log *log, const char *sought, stru
     const char *match = length > 0 ? memmem(piece, (size_t)length, sought, strlen(sought)) : NULL;
 
     /* The text is sought in the log as it is, but its line is quoted without secrets. */
-    const bool is_read = match != NULL ? redact_pread(file, piece, (size_t)length, log->next_offset) == length : length >= 0;
+    const bool is_read = match != NULL
+                             ? redact_pread(file, piece, (size_t)length, log->next_offset) == length
+                             : length >= 0;
     close(file);
     if (!is_read)
         return SEARCH_INCOMPLETE;

@@ -5,8 +5,8 @@
  * are shell commands: the service itself (JOB_START), one that prints the member's state, a
  * client that writes the numbers it is given, and one that reads them back.  It takes requests
  * from ringleader on stdin (freeze, thaw, shutdown, disk, clock, write, read), and reports on
- * stdout (state, state-fails, wrote, complaint, client-exits, client-silent, found, read, note, warning, error).  Times are real
- * time.
+ * stdout (state, state-fails, wrote, complaint, client-exits, client-silent, found, read, note,
+ * warning, error).  Times are real time.
  *
  * A fifth job may look numbers up: the request is `lookup`, and the report `looked-up`.  The
  * outside client has only that job and the writing one.
@@ -80,7 +80,7 @@ struct job {
     pid_t pid;     /* and its group; 0: it does not run */
     bool exited;   /* with `status`; its output may still be unread */
     int status;
-    bool is_silent; /* a client owes an answer for too long, and ringleader knows */
+    bool is_silent;        /* a client owes an answer for too long, and ringleader knows */
     bool has_output;       /* since it was started */
     int64_t since_us;      /* it was started, got a request, wrote a line or ended */
     struct process io;     /* only its pipes and their buffers */
@@ -281,7 +281,8 @@ static void answer_lookup(struct member_process *self, const char *line) {
     (void)sscanf(line, "%9s", word);
     if (!text_equal(word, "found") && !text_equal(word, "missing") &&
         !text_equal(word, "unknown")) {
-        put_stray_line(STDERR_FILENO, "`lookup` must answer found, missing or unknown, but said: ", line);
+        put_stray_line(STDERR_FILENO,
+                       "`lookup` must answer found, missing or unknown, but said: ", line);
         return;
     }
 
@@ -330,8 +331,7 @@ static void end_job(struct member_process *self, enum member_job which) {
     if (which == JOB_STATE && !job->has_output)
         set_state(self, ROLE_NAME_UNKNOWN);
     if (which == JOB_WRITE) {
-        complain("complaint ", job,
-                 text_temp("exits with %d", job->status));
+        complain("complaint ", job, text_temp("exits with %d", job->status));
         answer_write(self, "unknown");
     }
     if (which == JOB_LOOKUP)
@@ -355,7 +355,8 @@ static void on_output(struct member_process *self, enum member_job which, const 
     const bool answers =
         text_equal(word, "yes") || text_equal(word, "no") || text_equal(word, "unknown");
     if (which == JOB_WRITE && !answers) { /* or the real answer would count for the next number */
-        put_stray_line(STDERR_FILENO, "the client must answer yes, no or unknown, but said: ", line);
+        put_stray_line(STDERR_FILENO,
+                       "the client must answer yes, no or unknown, but said: ", line);
         put_stray_line(STDOUT_FILENO, "complaint says neither yes, no nor unknown, but: ", line);
         return;
     }
@@ -704,7 +705,8 @@ static _Noreturn void serve(struct member_process *self) {
  * server that runs on a configuration file: a relative path in that would lead there. */
 static void mount_files(struct member_process *self, const char *folder, FILE *sockets) {
     const char *logs = getenv("RINGLEADER_LOGS"), *config_files = getenv("CONFIG_FILES");
-    const struct mounts_plan plan = { folder, logs != NULL ? logs : "", config_files != NULL && config_files[0] != '\0', sockets };
+    const struct mounts_plan plan = { folder, logs != NULL ? logs : "",
+                                      config_files != NULL && config_files[0] != '\0', sockets };
     struct err_info info;
     if (!mounts_make(&plan, &info))
         fail("", info.text);

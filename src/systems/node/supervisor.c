@@ -61,8 +61,8 @@ struct supervisor {
     bool outlives_service; /* a component has been killed, which may end the start command */
 
     long action_id;
-    bool is_step;          /* the action is one that runs once, and so no fault */
-    int output;            /* the action's stdout and stderr; -1: none */
+    bool is_step;    /* the action is one that runs once, and so no fault */
+    int output;      /* the action's stdout and stderr; -1: none */
     char line[2048]; /* the beginning of the last line there that is not blank */
     bool line_has_ended;
 };

@@ -475,7 +475,8 @@ struct node_set clients_report(struct clients *self) {
         reading->until_us = first_us - REPLICATION_US;
     }
 
-    if (!self->stores_nothing && !report_lost(self, is_apart ? set_of(most_complete(self, readers)) : readers))
+    if (!self->stores_nothing &&
+        !report_lost(self, is_apart ? set_of(most_complete(self, readers)) : readers))
         return SET_EMPTY;
     if (!lookups_report(&self->lookups, fate_of, self, self->sink, self->now_us))
         return SET_EMPTY;

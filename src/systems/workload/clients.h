@@ -29,7 +29,7 @@
 struct written {
     int64_t asked_us, acknowledged_us; /* TIME_NEVER: not acknowledged */
     struct node_set found_by;          /* in their last read */
-    struct node_set repeated_for; /* those of them that have found it more than once */
+    struct node_set repeated_for;      /* those of them that have found it more than once */
     uint8_t client;                    /* that wrote it */
     uint8_t node;                      /* with by_leader as in struct write_span */
     bool by_leader;
@@ -59,7 +59,7 @@ struct clients {
     struct written *written; /* owned; number n is [n - 1] */
     size_t count, capacity;
     bool no_memory;
-    bool stores_nothing; /* set by the owner: a reading needs no reads, and finds no loss */
+    bool stores_nothing;   /* set by the owner: a reading needs no reads, and finds no loss */
     bool has_many_leaders; /* set by the owner: a fresh read has a later write of each of them */
     int64_t newest_us;     /* when the newest acknowledged write was asked for; 0: none was */
     struct client client[CLIENTS_MAX];

@@ -79,8 +79,8 @@ static void report_failure(const struct requests *self, const struct running_req
                            int status) {
     char tail[TAIL_BYTES];
     const off_t bytes = output_bytes(request);
-    const ssize_t length =
-        redact_pread(request->output, tail, sizeof tail, bytes > TAIL_BYTES ? bytes - TAIL_BYTES : 0);
+    const ssize_t length = redact_pread(request->output, tail, sizeof tail,
+                                        bytes > TAIL_BYTES ? bytes - TAIL_BYTES : 0);
 
     struct text words = text_local(WORDS_BYTES);
     if (length > 0)

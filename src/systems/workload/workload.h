@@ -23,7 +23,7 @@ struct workload {
     const struct network *network;
     struct clients clients;
     char complaint[CLIENTS_MAX][EVENT_TEXT_BYTES / 2]; /* how each has last failed, or "" */
-    bool is_measuring; /* the cluster has started */
+    bool is_measuring;                                 /* the cluster has started */
     bool read_asked; /* by a command: it does not wait for links to heal */
 };
 

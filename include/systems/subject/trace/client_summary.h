@@ -16,7 +16,7 @@
 struct client_summary {
     bool has_outside_client;                 /* the summary's downtime is that of this client */
     int64_t client_downtime_us[CLIENTS_MAX]; /* by node, and at CLIENT_OUTSIDE */
-    uint64_t restarts, unanswered; /* as in struct writes */
+    uint64_t restarts, unanswered;           /* as in struct writes */
     int64_t stale_reads;
     struct stale_stretch longest_stale; /* only if stale_reads > 0 */
 };

@@ -47,10 +47,10 @@ struct system_setup {
     bool has_outside_client; /* one more runs on a machine that is no member */
     bool has_lookups;        /* all these clients also read, which shows stale reads */
     struct loss_limit max_lost;
-    bool has_users_client; /* the clients run the command of --client */
-    char driver[NAME_BYTES]; /* or else this: "redis-py 4.3.4"; "": unknown */
-    int64_t driver_timeout_us; /* 0: unknown */
-    bool stores_nothing; /* a write only shows that a client is served */
+    bool has_users_client;                       /* the clients run the command of --client */
+    char driver[NAME_BYTES];                     /* or else this: "redis-py 4.3.4"; "": unknown */
+    int64_t driver_timeout_us;                   /* 0: unknown */
+    bool stores_nothing;                         /* a write only shows that a client is served */
     int64_t max_stale_us;                        /* for R1 (fresh reads); 0: not judged */
     char actions[ACTION_LIST_BYTES];             /* that its file offers: "resign rejoin", or "" */
     char component[COMPONENT_COUNT][NAME_BYTES]; /* a part of each one's command line, or "" */

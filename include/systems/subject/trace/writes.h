@@ -70,14 +70,14 @@ struct client_writes {
     int64_t last_us, last_asked_us; /* when its last such write was acknowledged, and asked for */
     int64_t reported_us;            /* the first acknowledgement in the event that told of it */
     int64_t unbroken_us;            /* the first since its last pause */
-    int64_t exited_us; /* when it last exited; 0: never */
+    int64_t exited_us;              /* when it last exited; 0: never */
     struct write_cost past;         /* as in struct writes, and counted up to the same time */
 };
 
 /* Part of struct state. */
 struct writes {
     bool has_many_leaders;
-    bool stores_nothing; /* so no write is lost, nor known to be kept */
+    bool stores_nothing;  /* so no write is lost, nor known to be kept */
     bool has_outside;     /* there is an outside client, so the pauses in a cost are its own */
     int64_t ready_us;     /* costs count from then; 0 for other nodes; TIME_NEVER: still starting */
     int64_t last_us;      /* the last acknowledgement */
@@ -86,7 +86,7 @@ struct writes {
     int64_t faulted_us;   /* the last command that acted on nodes or links */
     int64_t separated_us; /* see writes_measured_us(); 0: it has not happened */
     uint64_t acknowledged, lost;
-    uint64_t repeated; /* writes that were carried out more than once */
+    uint64_t repeated;                    /* writes that were carried out more than once */
     uint64_t client_restarts, unanswered; /* the latter: writes, for CLIENT_SILENT_US */
     struct node_writes {
         uint64_t acknowledged, lost;

@@ -39,6 +39,12 @@ void sandbox_add_settings(struct document *document, const struct run_record *re
     if (setup->system[0] != '\0')
         document_add(document, BLOCK_ROW, "system\t%s\t%s, and its version.", setup->system,
                      purpose);
+    if (setup->driver[0] != '\0')
+        document_add(document, BLOCK_ROW,
+                     "driver\t%s\tWhat the test bench's own clients wrote with.", setup->driver);
+    if (setup->driver_timeout_us > 0)
+        document_add(document, BLOCK_ROW, "driver timeout\t%s\tHow long they waited for an answer.",
+                     summary_time(setup->driver_timeout_us).data);
 
     sections_add_setting_rows(document, header);
     configuration_add_tables(document, record);
@@ -94,7 +100,8 @@ static void write_client(const struct system_setup *setup, struct writer *out) {
     writer_begin(out, "client", '{');
     writer_put(out, "yours", setup->has_users_client);
     writer_put(out, "name", setup->driver[0] != '\0' ? setup->driver : NULL);
-    writer_measured(out, "timeout_us", setup->driver_timeout_us > 0 ? setup->driver_timeout_us : SUMMARY_UNMEASURED);
+    writer_measured(out, "timeout_us",
+                    setup->driver_timeout_us > 0 ? setup->driver_timeout_us : SUMMARY_UNMEASURED);
     writer_end(out);
 }
 

@@ -21,6 +21,7 @@
 #include "runtime/io/writer.h"
 #include "systems/subject/report/sandbox_report.h"
 #include "systems/subject/session/settings.h"
+#include "systems/subject/trace/client_summary.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
@@ -203,6 +204,11 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
     const struct work *work = work_of(run);
     const struct work_overlap worst = work_cost(work, run->end_us).worst;
     (void)details;
+
+    if (run->store->counts_writes && run->store->downtime_us > 0)
+        header_add_client(run->header, remarks);
+    text_add_char(remarks, '\n');
+    summary_describe_mishaps(run->store, "in the store, ", remarks);
 
     if (worst.number > 0) {
         work_describe_overlap(work, &worst, remarks);

@@ -80,8 +80,9 @@ static void define_numbers(const struct trace_header *header, struct report_phra
         definition[SUMMARY_SPLIT_BRAIN] =
             "The total time in which two leaders both acknowledged writes.";
     definition[SUMMARY_LOST_WRITES] =
-        system_setup(header)->stores_nothing ? "This system stores no data." :
-        "Writes that were acknowledged, but were missing when they were read back.";
+        system_setup(header)->stores_nothing
+            ? "This system stores no data."
+            : "Writes that were acknowledged, but were missing when they were read back.";
 
     phrases->harmless_claims = "The clients of this test never had writes acknowledged by both, so "
                                "that does not count as a split brain. Other clients might have.";
@@ -303,7 +304,8 @@ static void write_result(const struct ended_run *run, struct writer *out) {
     const struct write_cost cost = writes_cost(writes, 0, run->end_us);
     writer_begin(out, "writes", '{');
     writer_put(out, "acknowledged", writes->acknowledged);
-    writer_measured(out, "lost", writes->stores_nothing ? SUMMARY_UNMEASURED : (int64_t)writes->lost);
+    writer_measured(out, "lost",
+                    writes->stores_nothing ? SUMMARY_UNMEASURED : (int64_t)writes->lost);
     writer_put(out, "outage_us", cost.pause_us);
     writer_put(out, "outage_from_us", cost.pause_from_us);
     writer_put(out, "two_writers_us", cost.two_us);

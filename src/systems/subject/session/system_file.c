@@ -65,7 +65,7 @@ void system_file_warn_of_keys(const struct system_file *file) {
         "actions",  "manager",         "server",          "once",
         "user",     "kinds",           "leaders",         "outside-client",
         "lookup",   "optional-target", "required-target", "config",
-        "settings", "check-options", "client-timeout", "stores-data"
+        "settings", "check-options",   "client-timeout",  "stores-data"
     };
     static bool has_warned;
     if (has_warned || file->is_class)

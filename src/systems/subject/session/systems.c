@@ -178,7 +178,8 @@ static enum err choose_for_clients(const struct system_file *file, const struct 
 
     const bool is_given = settings_have(settings, setting);
     const struct programs *chosen = is_given ? &settings->programs : &own.programs;
-    const bool file_decides = is_files_client || (setting == SETTING_OUTSIDE_CLIENT && system_setup(settings)->has_users_client);
+    const bool file_decides = is_files_client || (setting == SETTING_OUTSIDE_CLIENT &&
+                                                  system_setup(settings)->has_users_client);
     *out = (is_given || file_decides) &&
            text_equal(setting == SETTING_LOOKUP ? programs_setup(chosen)->lookup
                                                 : programs_setup(chosen)->outside_client,
@@ -224,8 +225,8 @@ static enum err choose_clients(const struct system_file *file, struct settings *
     if (err != ERR_NONE || programs_are_service(&settings->programs))
         return err;
 
-    err = choose_for_clients(file, settings, SETTING_OUTSIDE_CLIENT,
-                                      &setup->has_outside_client, info);
+    err = choose_for_clients(file, settings, SETTING_OUTSIDE_CLIENT, &setup->has_outside_client,
+                             info);
     if (err == ERR_NONE)
         err = choose_for_clients(file, settings, SETTING_LOOKUP, &setup->has_lookups, info);
     if (err != ERR_NONE)

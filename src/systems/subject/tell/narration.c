@@ -50,7 +50,8 @@ bool narrate_system_event(struct narration_sink *sink, const struct state *befor
 
     /* Of a client that keeps exiting, only the first exit is told. */
     if (kind == SYSTEM_EVENT_CLIENT_EXIT && !sink->is_verbose) {
-        const struct client_writes *client = &system_state(before)->writes.client[client_of_node(event->node)];
+        const struct client_writes *client =
+            &system_state(before)->writes.client[client_of_node(event->node)];
         return client->exited_us > client->last_us;
     }
 

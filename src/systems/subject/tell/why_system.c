@@ -132,8 +132,10 @@ static const char *const own_meanings[SYSTEM_EVENT_NONE + 1] = {
     [SYSTEM_EVENT_LACKS] =
         "several nodes went on leading, so each was read with no link to the others. If "
         "this one is kept, what it lacks is lost",
-    [SYSTEM_EVENT_REPEATED] = "a read has found them twice, as when a client sends again what has had no answer",
-    [SYSTEM_EVENT_CLIENT_EXIT] = "the new client makes new connections, which can shorten its downtime",
+    [SYSTEM_EVENT_REPEATED] =
+        "a read has found them twice, as when a client sends again what has had no answer",
+    [SYSTEM_EVENT_CLIENT_EXIT] =
+        "the new client makes new connections, which can shorten its downtime",
     [SYSTEM_EVENT_CLIENT_SILENT] = "it is not restarted, and gets no other write until it answers",
     [SYSTEM_EVENT_EXEC] =
         "somebody ran this command inside the node; what it did is known only by its "
