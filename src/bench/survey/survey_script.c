@@ -41,8 +41,9 @@ static void add_fault(const struct survey_row *row, struct text *out) {
 static void add_repair(const struct survey_row *row, struct text *out) {
     const char *repair = survey_fault_repair(row->plan.fault);
     const bool awaits_app = row->plan.has_app && strstr(repair, "revive") != NULL;
-    survey_script_add(text_temp("%s%s", awaits_app ? "wait app settled\n" : "", repair),
-                      row->plan.times.for_us, out);
+    if (awaits_app)
+        survey_script_add("wait app settled", row->plan.times.for_us, out);
+    survey_script_add(repair, awaits_app ? 0 : row->plan.times.for_us, out);
 }
 
 void survey_script_of_row(const struct survey_row *row, struct scenario *out) {
