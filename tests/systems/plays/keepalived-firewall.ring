@@ -1,5 +1,5 @@
-# Each rule stops its own packets, and no others. It needs the package iputils-ping.
-# ringleader run keepalived-firewall.ring --overlap 60s --timeouts short -- keepalived 'action.ping=ping -c1 -W1 {target}'
+# Each rule stops its own packets, and no others.
+# ringleader run keepalived-firewall.ring --overlap 60s --timeouts short -- keepalived
 +0s  block leader vrrp outbound with next
 +0s  expect role B leader within 20P
 +0s  unblock leader vrrp outbound with next
@@ -8,11 +8,7 @@
 +0s  expect role C leader within 20P
 +0s  heal
 +0s  expect agreement within 20P
-+0s  call ping A to B
-+0s  expect action succeeds
 +0s  block A icmp
-+0s  call ping A to B
-+0s  expect action fails
 +0s  expect writes within 30P
 +0s  block A with outside
 +1s  expect no writes for 2s

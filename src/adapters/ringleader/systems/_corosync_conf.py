@@ -1,0 +1,88 @@
+"""Reads and writes corosync.conf. Settings have dotted names, as for corosync-cmapctl."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from itertools import groupby
+
+from ringleader.config import ConfigFile, Reason, Rules
+
+Settings = dict[str, str]
+
+DEEPEST_SECTION = 5
+
+RULES = Rules(
+    replaced={
+        Reason.ADDRESS: "totem.ip_version nodelist.node.ring0_addr",
+        Reason.PEERS: "nodelist.node.name quorum.device.net.host",
+        Reason.CERTIFICATE: "quorum.device.net.tls",
+        Reason.PROCESS: "logging system",
+    },
+    left_out={
+        Reason.ADDRESS: "*addr *.mcastport *.port *.broadcast *.force_ip_version "
+        "*.ringnumber totem.nodeid totem.rrp_* totem.netmtu totem.knet_mtu nozzle",
+        Reason.CERTIFICATE: "totem.secauth totem.crypto_* totem.key* *.nss_db_dir",
+        Reason.COMMAND: "quorum.device.heuristics.*",
+        Reason.PROCESS: "resources service aisexec amf uidgid qb",
+    },
+    secrets="totem.key",
+)
+
+
+@dataclass
+class Corosync:
+    """What is kept of a user's file."""
+
+    settings: Settings = field(default_factory=dict)
+    nodes: list[Settings] = field(default_factory=list)  # the settings of each in the nodelist
+    names: list[str] = field(default_factory=list)  # theirs for these nodes
+
+
+def _sections(file: ConfigFile) -> list[tuple[str, Settings]]:
+    """Returns each section's own settings, with a prefix such as "totem.interface."."""
+    sections: list[tuple[str, Settings]] = [("", {})]
+    opened = sections.copy()
+
+    for number, line in file.lines():
+        name, colon, value = line.partition(":")
+        prefix, settings = opened[-1]
+        if "{" in name and len(opened) < DEEPEST_SECTION:
+            sections.append((f"{prefix}{name.partition('{')[0].strip()}.", {}))
+            opened.append(sections[-1])
+        elif line.startswith("}") and len(opened) > 1:
+            opened.pop()
+        elif colon and "." not in name:
+            settings[name.strip()] = value.strip()
+        else:
+            raise file.error("expected `NAME: VALUE`, `SECTION {` or its `}`", number)
+
+    if len(opened) > 1:
+        raise file.error("a } is missing")
+    return sections
+
+
+def read(file: ConfigFile) -> Corosync:
+    result = Corosync()
+    for prefix, settings in _sections(file):
+        if not file.keeps(prefix.partition(".")[0], None, RULES):
+            continue
+
+        if prefix == "nodelist.node.":
+            result.names.append(settings.get("name", settings.get("ring0_addr", "")))
+            result.nodes.append(file.kept(settings, RULES, prefix))
+        elif settings.get("linknumber", settings.get("ringnumber", "0")) != "0":
+            file.leave_out("totem.interface (further links)", Reason.ADDRESS)
+        else:
+            kept = file.kept(settings, RULES, prefix)
+            result.settings |= {prefix + name: value for name, value in kept.items()}
+    return result
+
+
+def lines(settings: Mapping[str, object]) -> Iterator[str]:
+    """Yields the lines of a file. Sections of the same name are told apart as in `node#1`."""
+    for section, names in groupby(sorted(settings), lambda name: name.partition(".")[0]):
+        if section in settings:
+            yield f"{section}: {settings[section]}"
+        else:
+            yield f"{section.partition('#')[0]} {{"
+            yield from lines({name.partition(".")[2]: settings[name] for name in names})
+            yield "}"

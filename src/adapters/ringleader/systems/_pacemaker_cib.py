@@ -1,0 +1,264 @@
+"""Reads Pacemaker's configuration, the CIB, and fits it to our nodes."""
+
+import re
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from xml.etree import ElementTree
+from xml.etree.ElementTree import Element, SubElement
+
+from ringleader.config import ConfigFile, Reason, Rules, seconds, secrets_in
+from ringleader.shared.address import INTERFACE, PREFIX_BITS, virtual_address
+
+SCHEMAS = Path("/usr/share/pacemaker")
+FENCE_AGENT = "fence_ringleader"
+ADDRESS_AGENTS = ("IPaddr", "IPaddr2", "IPv6addr", "aws-vpc-move-ip", "aliyun-vpc-move-ip")
+TARGET_PARAMETERS = ("pcmk_host_list", "pcmk_host_map", "hostlist", "hostname", "plug", "port")
+PING_PARAMETERS = ("name", "dampen", "multiplier", "attempts", "timeout", "failure_score")
+FENCE_PARAMETERS = re.compile(r"delay|pcmk_(delay_.*|.*_timeout|.*_retries|.*_limit|reboot_action)")
+
+PROPERTY_RULES = Rules(
+    replaced={Reason.PROCESS: "load-threshold"},
+    left_out={Reason.PATH: "stonith-watchdog-timeout have-watchdog"},
+)
+
+DEFAULT_FILE = """
+<configuration>
+  <crm_config>
+    <cluster_property_set id="cib-bootstrap-options">
+      <nvpair id="fencing" name="stonith-enabled" value="false"/>
+    </cluster_property_set>
+  </crm_config>
+  <resources>
+    <primitive id="address" class="ocf" provider="heartbeat" type="IPaddr2">
+      <operations><op id="monitor" name="monitor" interval="10s" timeout="20s"/></operations>
+    </primitive>
+  </resources>
+</configuration>
+"""
+
+
+def is_true(value: str) -> bool:
+    return value.lower() in ("true", "yes", "y", "on", "1")
+
+
+def pairs(element: Element, path: str) -> dict[str, str]:
+    """Returns the names and values in the sets at this path."""
+    found = element.iterfind(f"{path}/nvpair")
+    return {pair.get("name", ""): pair.get("value", "") for pair in found}
+
+
+def _add_pairs(parent: Element, values: Mapping[str, object]) -> None:
+    for name, value in values.items():
+        SubElement(parent, "nvpair", id=f"{parent.get('id')}-{name}", name=name, value=str(value))
+
+
+def _set_parameters(resource: Element, values: Mapping[str, object]) -> None:
+    resource[:] = [child for child in resource if child.tag != "instance_attributes"]
+    name = f"{resource.get('id')}-ringleader"
+    _add_pairs(SubElement(resource, "instance_attributes", id=name), values)
+
+
+def _schema(file: ConfigFile, theirs: str) -> str:
+    """Returns theirs if this Pacemaker has it, and otherwise its newest."""
+    known = [path.stem for path in SCHEMAS.glob("pacemaker-[0-9]*.rng")]
+    if theirs in known or not known:
+        return theirs
+    if theirs:
+        file.replace("validate-with", Reason.PROCESS)
+    return max(known, key=lambda name: [int(part) for part in re.findall(r"\d+", name)])
+
+
+class Cib:
+    """The configuration without the status. Call fit() before text()."""
+
+    def __init__(self, file: ConfigFile) -> None:
+        if "<!ENTITY" in file.text:
+            raise file.error("a CIB defines no entities")
+        try:
+            root = ElementTree.fromstring(file.text.lstrip().encode(errors="replace"))
+        except (ElementTree.ParseError, LookupError, ValueError) as error:
+            raise file.error(f"invalid XML: {error}") from None
+
+        configuration = next(root.iter("configuration"), None)
+        if configuration is None or configuration.find("resources") is None:
+            raise file.error("this is no whole CIB; export one with `cibadmin -Q > cib.xml`")
+
+        self._file = file
+        self._schema = _schema(file, root.get("validate-with", ""))
+        self._root = configuration
+        self._parents = {child: parent for parent in configuration.iter() for child in parent}
+        self._node_attributes = set(pairs(configuration, "nodes/node/instance_attributes"))
+        self._ours: Mapping[str, str] = {}
+        self.addresses: list[str] = []  # the ids of these resources; the first is measured
+        self.watchdog_s = seconds(self.properties().get("stonith-watchdog-timeout"))
+
+        for pair in configuration.iter("nvpair"):
+            file.secrets += secrets_in(pair.get("name", ""), pair.get("value"))
+        for path in ".//bundle", ".//primitive[@type='remote']", ".//nvpair[@name='remote-node']":
+            if configuration.find(path) is not None:
+                raise file.error("bundles, remote nodes and guest nodes cannot run here")
+
+    def _section(self, tag: str) -> Element:
+        section = self._root.find(tag)
+        return SubElement(self._root, tag) if section is None else section
+
+    def _remove(self, element: Element) -> None:
+        self._parents[element].remove(element)
+
+    def properties(self) -> dict[str, str]:
+        return pairs(self._root, "crm_config/cluster_property_set")
+
+    def set_properties(self, values: Mapping[str, str]) -> None:
+        section = self._section("crm_config")
+        for group in section:
+            group[:] = [pair for pair in group if pair.get("name") not in values]
+        _add_pairs(SubElement(section, "cluster_property_set", id="ringleader"), values)
+
+    def nodes(self) -> dict[str, str]:
+        """Returns the ids of their nodes by name. Without a list, the constraints tell names."""
+        named = {one.attrib["node"]: "" for one in self._root.iterfind("constraints/*[@node]")}
+        listed = {node.get("uname", ""): node.get("id", "") for node in self._section("nodes")}
+        return listed or named
+
+    def fence_delay_s(self) -> float:
+        delays = ("delay", "pcmk_delay_base", "pcmk_delay_max", "priority-fencing-delay")
+        found = (pair for pair in self._root.iter("nvpair") if pair.get("name") in delays)
+        return max((seconds(pair.get("value")) for pair in found), default=0)
+
+    def text(self) -> str:
+        cib = Element(
+            "cib", {"validate-with": self._schema}, admin_epoch="0", epoch="1", num_updates="0"
+        )
+        cib.extend([self._root, Element("status")])
+        return ElementTree.tostring(cib, "unicode")
+
+    def fit(self, ours: Mapping[str, str], ids: Mapping[str, str]) -> None:
+        """`ours` has our name for each of their nodes, and `ids` Corosync's id for each of ours."""
+        self._ours = ours
+        self._fit_nodes(ids)
+        for resource in list(self._section("resources").iter("primitive")):
+            self._fit_resource(resource)
+        if not self.addresses:
+            raise self._file.error("it starts no single address (IPaddr2), so no node would lead")
+        self._fit_constraints()
+
+        for pair in self._root.findall("crm_config/*/nvpair"):
+            if not self._file.keeps(pair.get("name", ""), None, PROPERTY_RULES):
+                self._remove(pair)
+        for alert in () if self._file.runs_commands else self._root.findall("alerts/alert"):
+            self._file.leave_out(f"alert {alert.get('id')}", Reason.COMMAND)
+            self._remove(alert)
+
+    # ---- nodes and constraints ----
+
+    def _fit_nodes(self, ids: Mapping[str, str]) -> None:
+        for name in self.nodes():
+            self._file.replace(f"node {name}", Reason.PEERS)
+        for level in self._root.iterfind("fencing-topology/*[@target-pattern]"):
+            try:
+                pattern = re.compile(level.attrib["target-pattern"])
+            except re.error:
+                raise self._file.error("a target-pattern is no regular expression") from None
+            targets = (node for name, node in self._ours.items() if pattern.search(name))
+            level.set("target-pattern", f"^({'|'.join(targets)})$")
+
+        for path, key in (
+            ("nodes/node", "uname"),
+            ("constraints/rsc_location", "node"),
+            ("fencing-topology/*", "target"),
+            (".//expression[@attribute='#uname']", "value"),
+        ):
+            for element in self._root.iterfind(f"{path}[@{key}]"):
+                element.set(key, self._ours.get(element.attrib[key], element.attrib[key]))
+        for node in self._section("nodes"):
+            node.set("id", ids.get(node.get("uname", ""), ""))
+
+    def _fit_constraints(self) -> None:
+        """Leaves out those that wait for what only their agents or other sites would provide."""
+        for constraint in list(self._section("constraints")):
+            names = {one.get("attribute", "#") for one in constraint.iter("expression")}
+            if constraint.tag == "rsc_ticket":
+                reason = Reason.PEERS
+            elif any(not name.startswith("#") for name in names - self._node_attributes):
+                reason = Reason.COMMAND
+            else:
+                continue
+            self._file.leave_out(f"constraint {constraint.get('id')}", reason)
+            self._remove(constraint)
+
+    # ---- resources ----
+
+    def _inherited(self, resource: Element) -> dict[str, str]:
+        """Returns its meta attributes, with those of its group and clone. `cloned` tells of one."""
+        meta: dict[str, str] = {}
+        while resource.tag != "resources":
+            meta = pairs(resource, "meta_attributes") | meta
+            if resource.tag in ("clone", "master"):
+                meta = {"cloned": "true", "promotable": str(resource.tag == "master")} | meta
+            resource = self._parents[resource]
+        return meta
+
+    def _definition(self, resource: Element) -> Element:
+        """Returns the element that names its agent: its template, or itself."""
+        templates = {one.get("id", ""): one for one in self._root.iter("template")}
+        return templates.get(resource.get("template", "-"), resource)
+
+    def _fit_resource(self, resource: Element) -> None:
+        definition, meta = self._definition(resource), self._inherited(resource)
+        name, agent = resource.get("id", ""), definition.get("type")
+        theirs = pairs(definition, "instance_attributes") | pairs(resource, "instance_attributes")
+        runs_once = "cloned" not in meta and meta.get("target-role", "").lower() != "stopped"
+
+        ours: Mapping[str, object]
+        if definition.get("class") == "stonith":
+            kind, ours = f"stonith::{FENCE_AGENT}", self._fence_parameters(theirs)
+            self._file.replace(f"fence device {name}", Reason.COMMAND)
+        elif agent in ADDRESS_AGENTS and (runs_once or definition is not resource):
+            kind, ip = "ocf:heartbeat:IPaddr2", virtual_address(len(self.addresses))
+            ours = {key: theirs[key] for key in theirs if re.match("arp_(count|interval|bg)", key)}
+            ours = {**ours, "ip": ip, "cidr_netmask": PREFIX_BITS, "nic": INTERFACE}
+            self.addresses.append(name)
+            self._file.replace(f"resource {name}", Reason.ADDRESS)
+        elif agent in ("ping", "pingd"):
+            kind, hosts = (
+                "ocf:pacemaker:ping",
+                re.sub(r"\S+", "outside", theirs.get("host_list", "")),
+            )
+            ours = {key: theirs[key] for key in PING_PARAMETERS if key in theirs} | {
+                "host_list": hosts
+            }
+            self._node_attributes.add(theirs.get("name", "pingd"))
+            self._file.replace(f"resource {name}", Reason.ADDRESS)
+        else:
+            has_roles = is_true(meta.get("promotable", "")) or agent == "Stateful"
+            kind, ours = f"ocf:pacemaker:{'Stateful' if has_roles else 'Dummy'}", {}
+            self._file.replace(f"resource {name}", Reason.COMMAND)
+
+        parts = zip(("class", "provider", "type"), kind.split(":"), strict=True)
+        definition.attrib.update((key, value) for key, value in parts if value)
+        _set_parameters(resource, ours)
+
+    def _fence_parameters(self, theirs: Mapping[str, str]) -> dict[str, str]:
+        """A device that has no list of nodes, and names none, can fence all."""
+        kept = {
+            name: re.sub(r"[\w.-]+(?=:)", lambda node: self._ours.get(node[0], node[0]), value)
+            for name, value in theirs.items()
+            if FENCE_PARAMETERS.fullmatch(name)
+        }
+        for parameter in TARGET_PARAMETERS:
+            words = re.split(r"[\s,;:=]", theirs.get(parameter, "").lower())
+            targets = [node for name, node in self._ours.items() if name.lower() in words]
+            if targets or (parameter.startswith("pcmk_") and any(words) and self._ours):
+                return kept | {"pcmk_host_list": " ".join(targets) or "none"}
+        return kept | {"pcmk_host_check": "none"}
+
+    def has_fence_devices(self) -> bool:
+        return self._root.find("resources//*[@class='stonith']") is not None
+
+    def add_fence_devices(self, nodes: Sequence[str]) -> None:
+        """As with IPMI, each switches one machine. In place of SBD, they take as long as that."""
+        self._file.replace("fence devices", Reason.COMMAND)
+        for node in nodes:
+            agent = {"id": f"fence-{node}", "class": "stonith", "type": FENCE_AGENT}
+            device = SubElement(self._section("resources"), "primitive", agent)
+            _set_parameters(device, {"pcmk_host_list": node, "delay": self.watchdog_s})

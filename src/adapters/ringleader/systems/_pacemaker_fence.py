@@ -1,0 +1,30 @@
+"""The fence agent that replaces all of the user's. Pacemaker gives it lines NAME=VALUE."""
+
+import sys
+import time
+
+from ringleader.config import seconds
+from ringleader.node import fence
+
+METADATA = """<resource-agent name="fence_ringleader">
+  <parameters><parameter name="port"/><parameter name="delay"/></parameters>
+  <actions>
+    <action name="on"/><action name="off"/><action name="reboot"/>
+    <action name="monitor"/><action name="metadata"/>
+  </actions>
+</resource-agent>"""
+
+
+def main() -> None:
+    given = dict(line.strip().partition("=")[::2] for line in sys.stdin)
+    action = given["action"]
+    if action == "metadata":
+        print(METADATA)
+    elif action != "monitor":
+        if action != "on":
+            time.sleep(seconds(given.get("delay")))
+        fence(action, given["nodename"])
+
+
+if __name__ == "__main__":
+    main()

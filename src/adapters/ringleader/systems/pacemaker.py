@@ -1,0 +1,495 @@
+"""Pacemaker with Corosync."""
+
+import os
+import re
+import shlex
+import shutil
+import signal
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from xml.etree import ElementTree
+
+from ringleader import Failed, Refused, Remedies, Role, UsageError, action
+from ringleader.config import ConfigFile, for_this_node, seconds
+from ringleader.errors import attempt, wait_until
+from ringleader.membership import begin_as, require_same
+from ringleader.node import (
+    KIND,
+    MEMBERS,
+    NODE,
+    NODE_DIR,
+    NODES,
+    RUN_DIR,
+    SHORT,
+    WAS_READY,
+    Mark,
+    write_lines,
+)
+from ringleader.options import with_prefix
+from ringleader.process import Process, Server, has_exited, output, require, start_again
+from ringleader.shared import address
+from ringleader.shared.address import MovingAddress, has_address
+from ringleader.systems import _corosync_conf as corosync_conf
+from ringleader.systems import _pacemaker_fence as fence_agent
+from ringleader.systems._pacemaker_cib import DEFAULT_FILE, FENCE_AGENT, Cib, is_true, pairs
+
+WITNESSES = [node for node in NODES if node not in MEMBERS]
+COROSYNC_FILE = NODE_DIR / "corosync.conf"
+CIB_FILE = NODE_DIR / "pacemaker/cib/cib.xml"
+PACEMAKER_RUNS = Mark("pacemaker-runs", RUN_DIR)
+IS_COMPLETE = Mark("is-complete")
+EXIT_FATAL = 100  # Pacemaker wants to stay down
+
+# Corosync gets no real-time priority, and stays out of the machine's control groups.
+COROSYNC_PROCESS = {
+    "system.sched_rr": "no",
+    "system.move_to_root_cgroup": "no",
+    "system.state_dir": str(NODE_DIR),
+    "system.allow_knet_handle_fallback": "yes",
+    "logging.to_stderr": "yes",
+    "logging.to_syslog": "no",
+    "logging.timestamp": "hires",
+    "totem.ip_version": "ipv4",
+}
+REPORTED = (
+    "totem.token",
+    "totem.consensus",
+    "quorum.two_node",
+    "quorum.wait_for_all",
+    "stonith-enabled",
+    "stonith-action",
+    "no-quorum-policy",
+    "resource-stickiness",
+)
+
+
+def sort_files(files: Sequence[ConfigFile]) -> tuple[list[corosync_conf.Corosync], Cib]:
+    corosyncs, cibs = [], []
+    for file in files:
+        if file.text.lstrip().startswith("<"):
+            cibs.append(Cib(file))
+        elif re.search(r"^\s*totem\s*\{", file.text, re.MULTILINE):
+            corosyncs.append(corosync_conf.read(file))
+        else:
+            raise file.error(
+                "this is neither a corosync.conf nor a CIB in XML; in place of the text of crm or "
+                "pcs, give the file of `cibadmin -Q > cib.xml`"
+            )
+
+    if len(cibs) > 1:
+        raise UsageError("a cluster has only one CIB, but several files are XML")
+    return corosyncs, cibs[0] if cibs else Cib(ConfigFile(CIB_FILE.name, DEFAULT_FILE))
+
+
+def property_defaults() -> dict[str, str]:
+    """Returns all properties that the installed Pacemaker has."""
+    return {
+        parameter.attrib["name"]: content.get("default", "")
+        for daemon in ("schedulerd", "controld", "based")
+        for program in Path("/usr").glob(f"lib*/pacemaker/pacemaker-{daemon}")
+        for parameter in ask_xml(program, "metadata").iter("parameter")
+        for content in parameter.iter("content")
+    }
+
+
+def ask_xml(*command: str | Path) -> ElementTree.Element:
+    try:
+        return ElementTree.fromstring(subprocess.run(command, capture_output=True).stdout)
+    except ElementTree.ParseError:
+        raise Failed(f"{command[0]} does not answer") from None
+
+
+def online() -> set[str]:
+    """Asking is expensive, so this waits a while if a member is missing."""
+    status = ask_xml("crm_mon", "--output-as=xml")
+    nodes = {node.attrib["name"] for node in status.iterfind("nodes/node[@online='true']")}
+    if nodes != set(MEMBERS):
+        time.sleep(0.5)
+    return nodes
+
+
+# ---- a node's own files ----
+
+
+def bind(own: str | Path, usual: str | Path) -> None:
+    output("mount", "--rbind", own, usual)
+
+
+def mount_folders() -> None:
+    """Pacemaker's paths are fixed. A node has only one user, so `hacluster` is root, too."""
+    for folder in "cib", "pengine", "cores", "blackbox":
+        (NODE_DIR / "pacemaker" / folder).mkdir(parents=True, exist_ok=True)
+    write_lines(RUN_DIR / "passwd", ["root:x:0:0::/:/bin/sh", "hacluster:x:0:0::/:/bin/sh"])
+    write_lines(RUN_DIR / "group", ["root:x:0:", "haclient:x:0:hacluster"])
+
+    bind(NODE_DIR / "pacemaker", "/var/lib/pacemaker")
+    bind(RUN_DIR / "log", "/var/log/pacemaker")
+    bind(RUN_DIR / "passwd", "/etc/passwd")
+    bind(RUN_DIR / "group", "/etc/group")
+    if os.path.exists("/proc/sysrq-trigger"):  # with this, a Pacemaker that panics resets a machine
+        bind("/dev/null", "/proc/sysrq-trigger")
+
+
+def install_fence_agent() -> None:
+    """Pacemaker looks only in /usr/sbin, so the node gets one with links to all that was there."""
+    real, own = RUN_DIR / "real-sbin", RUN_DIR / "sbin"
+    bind("/usr/sbin", real)
+    for program in real.iterdir():
+        (own / program.name).symlink_to(program.readlink() if program.is_symlink() else program)
+
+    packages = shlex.quote(str(Path(__file__).parents[2]))
+    command = shlex.join([sys.executable, "-m", fence_agent.__name__])
+    write_lines(own / FENCE_AGENT, ["#!/bin/sh", f"cd {packages} && exec {command}"])
+    (own / FENCE_AGENT).chmod(0o755)
+    bind(own, "/usr/sbin")
+
+
+def test_files() -> None:
+    """Raises the first error that Corosync or Pacemaker finds. Warnings do not count."""
+    for command, pattern in (
+        (
+            ["corosync", "-f", "-t", "-c", str(COROSYNC_FILE)],
+            r"(?:error +\[\w+ *\]|parser? error\b.*?:) (.*)",
+        ),
+        (["crm_verify", "-V", "--xml-file", str(CIB_FILE)], r"error ?: (.*)"),
+    ):
+        test = subprocess.run(command, capture_output=True, text=True, errors="replace")
+        if test.returncode and (error := re.search(pattern, test.stderr)):
+            raise UsageError(f"{command[0]}: {error[1]}")
+
+
+def start_corosync() -> Process:
+    """Returns once it answers. SIGTERM must not reach it, because Pacemaker needs it to hand the
+    address over."""
+    command = ["corosync", "-f", "-c", str(COROSYNC_FILE)]
+    corosync = subprocess.Popen(command, start_new_session=True, text=True)
+    wait_until(lambda: corosync.poll() is not None or output("corosync-cmapctl", "totem.version"))
+    if WITNESSES and corosync.returncode is None:  # it ends when Corosync does
+        subprocess.Popen(["corosync-qdevice", "-f"], start_new_session=True)
+    return corosync
+
+
+def set_attribute(name: str, value: str, *where: str) -> str:
+    output("crm_attribute", *where, f"--name={name}", f"--update={value}")
+    return f"{name} is {value}"
+
+
+class Pacemaker(MovingAddress):
+    """Pacemaker keeps an address (IPaddr2) running, by default without fencing. The node that holds
+    it leads, whichever is the DC; crm_mon would show one holder even while there are two. Nothing
+    is stored: a small service on the address answers with the name of its node. A witness runs
+    corosync-qnetd. Without one, and without a corosync.conf, two nodes get `two_node`.
+
+        cibadmin -Q > cib.xml
+        ringleader survey pacemaker --config corosync.conf --config cib.xml
+        ringleader -- pacemaker stonith-enabled=true totem.token=5000
+
+    Your nodes become A, B and so on, in the order of corosync.conf, with one link. All resources
+    keep their ids, operations, meta attributes and constraints. The first address is measured.
+    Fence devices and SBD become devices that switch our nodes at once, after your delays. `ping`
+    asks the outside client, which `block A with outside` takes away. Any other agent becomes Dummy
+    or Stateful, so the time that your services need to start is not part of the downtime.
+
+    The command line takes Pacemaker's properties, and totem.NAME and quorum.NAME of corosync.conf.
+
+    Roles:
+        leader      holds the address
+        follower    does not
+        joining     has started, and is not yet online in a partition with quorum
+        witness     runs corosync-qnetd
+    """
+
+    title = "Pacemaker with Corosync"
+    install = (
+        "sudo apt install pacemaker pacemaker-cli-utils corosync resource-agents iproute2 "
+        "iputils-ping python3"
+    )
+    config_names = ("corosync.conf", "cib.xml")
+    kinds = ("witness",)
+    manager_pattern = "corosync -f"
+    needs_root = True
+    has_fencing = True
+    remedies = Remedies(
+        split_brain="use fencing, with `stonith-enabled`",
+        downtime="for a quicker failover, see `totem.token`",
+        app_waits=address.APP_WAITS,
+        app_errors=address.APP_ERRORS,
+    )
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        corosyncs, self.cib = sort_files(self.config_files)
+        self.theirs = for_this_node(corosyncs, corosync_conf.Corosync())
+        self.properties = {name: value for name, value in self.overrides.items() if "." not in name}
+        self.corosync = self._corosync_settings()
+        self.has_device = bool(with_prefix(self.corosync, "quorum.device."))
+        self._has_joined = False
+
+        names = self._their_names()
+        votes = self.theirs.settings.get("quorum.expected_votes", "")
+        self.listed = len(names) if len(names) > 1 else 0  # one node is the package's example
+        if self.listed:
+            self.nodes = self.listed + self.has_device
+        elif self.theirs.settings.get("quorum.two_node") == "1" or votes == "2":
+            self.nodes = 2
+
+        is_knet = self.corosync.get("totem.transport", "knet") == "knet"
+        self.ports = {5405: "knet" if is_knet else "totem", 5403: "qnetd", **self.ports}
+        self._fit_cib(names)
+
+    # ---- the two files ----
+
+    def _corosync_settings(self) -> dict[str, str]:
+        ours = {
+            "totem.version": "2",
+            "totem.cluster_name": "ring",
+            "quorum.provider": "corosync_votequorum",
+        }
+        given = self.theirs.settings | {
+            name: value for name, value in self.overrides.items() if name not in self.properties
+        }
+        if SHORT:
+            ours["totem.token"] = "1000"
+
+        if WITNESSES:
+            ours |= {"quorum.device.model": "net", "quorum.device.net.algorithm": "ffsplit"}
+            given |= {"quorum.device.net.host": WITNESSES[0], "quorum.device.net.tls": "off"}
+            if (ours | given)["quorum.device.net.algorithm"] == "ffsplit":
+                ours["quorum.device.votes"] = "1"
+        elif len(MEMBERS) == 2 and not self.theirs.settings:
+            ours["quorum.two_node"] = "1"
+        return ours | given | COROSYNC_PROCESS
+
+    def _their_names(self) -> list[str]:
+        """Returns the names that the CIB has for their nodes, in the order of Corosync."""
+        in_cib = self.cib.nodes()
+        if len(self.theirs.names) < 2:
+            return list(in_cib)
+
+        by_id = {number: name for name, number in in_cib.items()}
+        names = [
+            name if name in in_cib else by_id.get(node.get("nodeid", "-"), name)
+            for name, node in zip(self.theirs.names, self.theirs.nodes, strict=True)
+        ]
+        others = [name for name in in_cib if name not in names]
+        names = [others.pop(0) if others and name not in in_cib else name for name in names]
+        if others:
+            raise UsageError(f"the CIB has the node {others[0]}, which corosync.conf lacks")
+        return names
+
+    def _node_settings(self, node: str) -> dict[str, str]:
+        index = MEMBERS.index(node)
+        theirs = self.theirs.nodes[index] if index < len(self.theirs.nodes) else {}
+        return {"nodeid": str(index + 1), **theirs, "name": node, "ring0_addr": node}
+
+    def _fit_cib(self, names: Sequence[str]) -> None:
+        ids = {node: self._node_settings(node)["nodeid"] for node in MEMBERS}
+        self.cib.fit(dict(zip(names, MEMBERS, strict=False)), ids)
+
+        # The load that Pacemaker sees is that of the whole machine, and must not slow it down.
+        ours = {"load-threshold": "10000%"}
+        if SHORT and "dc-deadtime" not in self.cib.properties():
+            ours["dc-deadtime"] = "3s"
+        self.cib.set_properties(ours | self.properties)
+
+        self.fences = is_true(self.cib.properties().get("stonith-enabled", "true"))
+        wants_devices = "stonith-enabled" in self.properties or self.cib.watchdog_s
+        if self.fences and wants_devices and not self.cib.has_fence_devices():
+            self.cib.add_fence_devices(MEMBERS)
+
+    def _write_files(self) -> None:
+        """A node that has lost its disk gets the CIB from the others."""
+        nodes = {
+            f"nodelist.node#{node}.{name}": value
+            for node in MEMBERS
+            for name, value in self._node_settings(node).items()
+        }
+        write_lines(COROSYNC_FILE, corosync_conf.lines(self.corosync | nodes))
+        if not WAS_READY:
+            write_lines(CIB_FILE, [self.cib.text()])
+            test_files()
+
+    def version(self) -> str:
+        for program in "crm_resource", "ip", "ping", "/usr/lib/ocf/resource.d/heartbeat/IPaddr2":
+            require(program)
+        corosync = output("corosync", "-v").split("'")[1]
+        return f"Pacemaker {output('pacemakerd', '--version').split()[1]}, Corosync {corosync}"
+
+    def failover_s(self) -> float:
+        def setting_s(name: str, default_ms: float) -> float:
+            return seconds(self.corosync.get(f"totem.{name}", default_ms), unit_s=0.001)
+
+        token_s = setting_s("token", 3000) + (self.nodes - 2) * setting_s("token_coefficient", 650)
+        membership_s = token_s + setting_s("consensus", 1200 * token_s)
+        return 1.3 * membership_s + 2 + (self.cib.fence_delay_s() if self.fences else 0)
+
+    # ---- starting ----
+
+    def check_options(self) -> None:
+        known = property_defaults() if self.properties else {}
+        for name in self.overrides:
+            if name not in known and not name.startswith(("totem.", "quorum.")):
+                raise UsageError(
+                    f"{name} is no property of Pacemaker, nor totem.NAME or quorum.NAME"
+                )
+        for name in "maintenance-mode", "stop-all-resources":
+            if is_true(self.cib.properties().get(name, "")):
+                raise UsageError(f"with {name}, nothing starts: add {name}=false after `pacemaker`")
+
+        if self.has_device and len(WITNESSES) != 1:
+            raise UsageError(f"a quorum device needs one witness: --set kinds={NODES[-1]}=witness")
+        if WITNESSES and not (shutil.which("corosync-qnetd") and shutil.which("corosync-qdevice")):
+            raise UsageError(
+                "the witness is not installed: sudo apt install corosync-qnetd corosync-qdevice"
+            )
+        if self.listed and self.listed != len(MEMBERS):
+            raise UsageError(f"the configuration has {self.listed} members: say -n {self.nodes}")
+
+    def start(self) -> int:
+        os.chdir(NODE_DIR)
+        for name in (
+            "log",
+            "resource-agents",
+            "sbin",
+            "real-sbin",
+            "corosync-qnetd",
+            "corosync-qdevice",
+        ):
+            (RUN_DIR / name).mkdir(exist_ok=True)
+        if NODE in WITNESSES:
+            begin_as(KIND)
+            return Server(["corosync-qnetd", "-f", "-s", "off"]).run()
+
+        require_same(self.properties)
+        mount_folders()
+        install_fence_agent()
+        self._write_files()
+        address.start_service()
+
+        # A machine that was back before the others had missed it would be told of its own fencing.
+        if WAS_READY and self.fences:
+            time.sleep(self.failover_s())
+        begin_as(KIND)  # this waits for all, for one that is late would be fenced
+        return self._run_member()
+
+    def _run_member(self) -> int:
+        corosync = start_corosync()
+        if corosync.returncode is not None and not WAS_READY:
+            return corosync.returncode
+
+        logs = os.getenv("RINGLEADER_LOGS")
+        our_stderr = f"/proc/{os.getpid()}/fd/2"  # Pacemaker gives its children none
+        os.environ.update(PCMK_logfile=f"{logs}/{NODE}.pacemaker.log" if logs else our_stderr)
+        status = Server(
+            ["pacemakerd"],
+            "on-failure",
+            final_statuses=[EXIT_FATAL],
+            on_start=lambda _: PACEMAKER_RUNS.set(),
+            on_exit=PACEMAKER_RUNS.clear,
+        ).run()
+
+        corosync.terminate()
+        corosync.wait()
+        return status
+
+    def restart_manager(self) -> int:
+        stops = threading.Event()
+        signal.signal(signal.SIGTERM, lambda *_: stops.set())
+        corosync = start_corosync()
+        if has_exited():
+            start_again()
+
+        wait_until(lambda: corosync.poll() is not None or (stops.is_set() and not PACEMAKER_RUNS))
+        corosync.terminate()
+        corosync.wait()
+        return 0
+
+    # ---- watching ----
+
+    def can_fail_over(self) -> bool:
+        if has_address() and online() == set(MEMBERS):
+            IS_COMPLETE.set()
+        return bool(IS_COMPLETE)
+
+    def role(self) -> Role | None:
+        if NODE in WITNESSES:
+            output("corosync-qnetd-tool", "-s")
+            return Role("witness")
+
+        self._has_joined &= bool(PACEMAKER_RUNS)
+        if has_address():
+            return Role("leader")
+        if not PACEMAKER_RUNS:
+            return None
+
+        if not self._has_joined and NODE in (attempt(online) or ()):
+            self._has_joined = attempt(output, "crm_node", "--quorum") == "1\n"
+        return Role("follower" if self._has_joined else "joining")
+
+    def read_settings(self) -> Mapping[str, object]:
+        """Corosync tells the token timeout in force, which grows with the number of nodes."""
+        keys = dict(re.findall(r"^(\S+) \(\w+\) = (.*)", output("corosync-cmapctl"), re.MULTILINE))
+        cib = ask_xml("cibadmin", "--query", "--scope=configuration")
+        told = {
+            **keys,
+            **with_prefix(keys, "runtime.config."),
+            **property_defaults(),
+            **pairs(cib, "crm_config/*"),
+            **pairs(cib, "rsc_defaults/*"),
+        }
+        return {name: told[name] for name in (*REPORTED, *self.overrides) if name in told}
+
+    # ---- actions ----
+
+    def _crm_resource(self, *words: str) -> str:
+        return output("crm_resource", f"--resource={self.cib.addresses[0]}", *words)
+
+    @action
+    def resign(self, target: str | None = None) -> str:
+        """crm_resource --move or --ban, and --clear as soon as the address runs elsewhere"""
+
+        def heirs() -> set[str]:
+            return set(re.findall(r"running on: (\w+)", self._crm_resource("--locate"))) - {NODE}
+
+        if not has_address():
+            raise Refused(f"{NODE} does not hold the address")
+        node = f"--node={target or NODE}"
+        try:
+            self._crm_resource("--move" if target else "--ban", node)
+            found = wait_until(heirs, timeout_s=30, every_s=0.3)
+        finally:
+            self._crm_resource("--clear", node)
+
+        if not found:
+            raise Failed("no other node has taken the address")
+        return f"the address has moved to {min(found)}"
+
+    @action
+    def standby(self) -> str:
+        """Moves all resources off this node."""
+        return set_attribute("standby", "on", f"--node={NODE}")
+
+    @action
+    def unstandby(self) -> str:
+        """Lets it run resources again."""
+        return set_attribute("standby", "off", f"--node={NODE}")
+
+    @action
+    def maintenance_on(self) -> str:
+        """Sets maintenance-mode: the cluster starts and stops nothing."""
+        return set_attribute("maintenance-mode", "true")
+
+    @action
+    def maintenance_off(self) -> str:
+        """Ends that."""
+        return set_attribute("maintenance-mode", "false")
+
+    @action
+    def cleanup(self) -> str:
+        """crm_resource --cleanup for this node"""
+        output("crm_resource", "--cleanup", f"--node={NODE}")
+        return f"the failures on {NODE} are forgotten"
