@@ -93,6 +93,7 @@ class Server:
 
     command: Command | Callable[[], Command]  # a function is asked before each start
     restart: str = "no"  # one of RESTART_RULES; a restart comes after a second
+    final_statuses: Sequence[int] = ()  # no restart follows these, as by RestartPreventExitStatus=
     is_held: bool = False  # even the first start waits for start_again()
     stop_signal: int | None = None  # if SIGTERM is not what shuts it down
     # A regular expression for the words with which it refuses its configuration, if these are not
@@ -134,7 +135,8 @@ class Server:
 
             log(f"The server has exited with {status}.")
             _EXITED.set()
-            self._wait_until(lambda: WANTED, 1 if RESTART_RULES[self.restart](status) else math.inf)
+            restarts = RESTART_RULES[self.restart](status) and status not in self.final_statuses
+            self._wait_until(lambda: WANTED, 1 if restarts else math.inf)
             self._wait_until(lambda: WANTED or not _STOPPED)
 
     def _wait_until(self, condition: Callable[[], object], timeout_s: float = math.inf) -> None:
