@@ -23,7 +23,7 @@ Tree = dict[str, Any]  # nested settings, as from YAML
 yaml = Library("yaml", title="PyYAML")
 
 _SECRET_NAME = re.compile(
-    r"((?<!by)(?<!pg)pass|passwd|password|passphrase|secret|token|cookie|credentials"
+    r"((?<!by)(?<!pg)pass|passwd|password|passphrase|secret|(?<!totem\.)token|cookie|credentials"
     r"|(secret|access|api|account|private)[-_]?key|(master|primary|sst_)auth)$",
     re.IGNORECASE,
 )
