@@ -1,0 +1,130 @@
+"""The option files of MySQL and MariaDB: my.cnf and its fragments."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from ringleader.config import ConfigFile, Reason, Rules, for_this_node, secrets_in
+
+_RULES = Rules(
+    replaced={
+        Reason.ADDRESS: "bind_address port report_host",
+        Reason.PATH: "datadir socket pid_file log_error",
+        Reason.PROCESS: "innodb_buffer_pool_size innodb_use_native_aio",
+    },
+    left_out={
+        Reason.ADDRESS: "*_address *_port *allowlist *whitelist *_endpoints skip_networking "
+        "proxy_protocol_networks mysqlx*",
+        Reason.PEERS: "rpl_semi_sync_*",
+        Reason.CERTIFICATE: "ssl* *_ssl* tls_* *_tls_* require_secure_transport encrypt_* "
+        "*_encrypt_* *_encryption innodb_*encrypt* *_key_management* keyring*",
+        Reason.PATH: "*dir *_dirs *_directory *_directories *_file *_filename *_path chroot "
+        "language log_basename log_bin_index relay_log_index log_tc secure_file_priv "
+        "early_plugin_load provider_* query_response_time*",
+        Reason.COMMAND: "wsrep_notify*",
+        Reason.PROCESS: "user daemonize memlock large_pages log_error_* log_output log_syslog* "
+        "general_log server_audit* audit_log* key_buffer* aria_pagecache_buffer_size "
+        "innodb_buffer_pool_size_* innodb_buffer_pool_chunk_size innodb_buffer_pool_instances "
+        "innodb_log_buffer_size innodb_log_file_size innodb_log_files_in_group "
+        "innodb_dedicated_server innodb_numa_interleave",
+        # The filters would keep the table of our clients from the other nodes.
+        Reason.ACCESS: "skip_grant_tables validate_password* *_password_check* "
+        "connection_control* pam_* binlog_do_db replicate_*do_*",
+    },
+)
+_SERVER_GROUP = re.compile(r"(mysqld|mariadbd?)(-[\d.]+)?|server|client-server|galera")
+_LINE = re.compile(r"""([\w.-]+)\s*(?:=\s*((?:"[^"]*"|'[^']*'|[^#])*))?(?:#.*)?""")
+_IDENTITY = (
+    "server_id",
+    "report_host",
+    "wsrep_node_name",
+    "wsrep_node_address",
+    "group_replication_local_address",
+)
+
+
+@dataclass(frozen=True)
+class Setting:
+    """A line of my.cnf. Of two with the same name, the later counts."""
+
+    spelling: str  # of the name, which may have dashes and the prefix `loose`
+    text: str | None  # the value with its quotes; a flag has none
+
+    @property
+    def name(self) -> str:
+        return self.spelling.lower().replace("-", "_").removeprefix("loose_")
+
+    @property
+    def value(self) -> str:
+        return "on" if self.text is None else self.text.strip("'\"")
+
+    def __str__(self) -> str:
+        return self.spelling if self.text is None else f"{self.spelling}={self.text}"
+
+
+def as_lines(settings: Mapping[str, object]) -> list[Setting]:
+    """An empty value makes a flag."""
+    return [Setting(name, str(value) or None) for name, value in settings.items()]
+
+
+def value_of(lines: Sequence[Setting], name: str, default: str = "") -> str:
+    return next((line.value for line in reversed(lines) if line.name == name), default)
+
+
+def is_off(value: str) -> bool:
+    return value.lower() in ("0", "off", "false")
+
+
+def parse(file: ConfigFile) -> Iterator[Setting]:
+    """Yields the settings of the server. The groups of other programs are left out."""
+    group = ""
+    for number, line in file.lines(comments="#;"):
+        if line.startswith("!include"):
+            file.leave_out(line.split()[0], Reason.PATH)
+        elif header := re.match(r"\[(.+?)\]", line):
+            group = header[1].strip().lower()
+        elif not group:
+            raise file.error("expected a group such as [mysqld], as in a my.cnf", number)
+        elif not (match := _LINE.fullmatch(line)):
+            raise file.error("expected NAME or NAME=VALUE", number)
+        else:
+            setting = Setting(match[1], match[2] and match[2].strip())
+            if _SERVER_GROUP.fullmatch(group):
+                yield setting
+            else:
+                file.secrets += secrets_in(setting.name, setting.text)
+                file.leave_out(f"[{group}]", Reason.PROCESS)
+
+
+def _kept_plugins(file: ConfigFile, line: Setting) -> Iterator[Setting]:
+    """Only two bear on a failover, and the system `mysql` always loads one of them."""
+    for library in re.findall(r"([\w-]+)(?:\.so|\.dll)?\s*(?:;|$)", line.value):
+        if library == "mysql_clone":
+            yield Setting("plugin_load_add", "mysql_clone.so")
+        elif library != "group_replication":
+            file.leave_out(f"{line.name} {library}", Reason.PATH)
+
+
+def kept(file: ConfigFile, line: Setting, rules: Rules) -> Iterator[Setting]:
+    """Yields what stays of a line, by the rules of one system and those for all."""
+    value = None if line.value.lower() in ("on", "off", "0", "1") else line.value  # no secrets
+    if line.name in ("plugin_load", "plugin_load_add"):
+        yield from _kept_plugins(file, line)
+    elif line.name in ("log_bin", "relay_log") and "/" in line.value:
+        file.replace(line.name, Reason.PATH)
+        yield replace(line, text=line.name)
+    elif line.name == "default_time_zone" and re.match(r"(?i)(?!system)[a-z]", line.value):
+        file.leave_out(line.name, Reason.PATH)  # the names come from tables that are empty here
+    elif file.keeps(line.name, value, rules) and file.keeps(line.name, value, _RULES):
+        yield line
+
+
+def files_of_this_node(files: Sequence[ConfigFile]) -> Sequence[ConfigFile]:
+    """Files that give a node different identities are for one node each, and the rest for all."""
+    parsed = [(file, list(parse(file))) for file in files]
+    for name in _IDENTITY:
+        if len({value_of(lines, name) for _, lines in parsed} - {""}) > 1:
+            rivals = [file for file, lines in parsed if value_of(lines, name)]
+            own = for_this_node(rivals, rivals[0])
+            return [file for file in files if file is own or file not in rivals]
+    return files

@@ -1,0 +1,292 @@
+"""The MySQL or MariaDB server, alone and in a cluster, and connections to it."""
+
+import os
+import re
+import threading
+from abc import abstractmethod
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import closing
+from http import HTTPStatus
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from typing import Any
+
+from ringleader import Client, Failed, Library, Option, Refused, System, UsageError, action
+from ringleader.config import ConfigFile, Rules
+from ringleader.errors import attempt, wait_until
+from ringleader.membership import become_spare, began_as, end_spare, spare_option
+from ringleader.network import Link
+from ringleader.node import NODE, NODE_DIR, RUN_DIR, write_lines
+from ringleader.process import output
+from ringleader.proxy import Proxy, http_check
+from ringleader.shared.mycnf import Setting, as_lines, files_of_this_node, kept, parse
+
+pymysql = Library("pymysql", errors=("Error",), title="PyMySQL")
+
+PORT = 3306
+CHECK_PORT = 9200
+CLIENT_TIMEOUT_S = 2
+READ_TIMEOUT_S = 5
+OPERATOR_TIMEOUT_S = 120
+
+DATA = NODE_DIR / "data"
+DEFAULTS = RUN_DIR / "my.cnf"
+SOCKET = RUN_DIR / "mysql.sock"
+AS_ROOT = ["--user=root"] if os.getuid() == 0 else []  # it refuses root unless it is told
+REFUSAL = r"\[ERROR\] (?:\[\S+\] )*(.+)"
+
+DATABASE = "test"  # of applications
+TABLE = "ringleader.writes"
+SCHEMA = (
+    "flush privileges;",
+    "create user root;",
+    "grant all on *.* to root with grant option;",
+    "create database ringleader;",
+    f"create table {TABLE} (id bigint auto_increment primary key, number bigint, key (number));",
+    f"create database {DATABASE};",
+    f"use {DATABASE};",
+)
+
+_REFUSING_CODES = (1047, 1290)  # Galera is not ready; the server is read-only
+# What counts already when the data directory is made.
+_LAYOUT = (
+    "lower_case_table_names",
+    "innodb_page_size",
+    "innodb_undo_tablespaces",
+    "character_set_server",
+    "collation_server",
+    "sql_mode",
+)
+
+
+class Session:
+    """A connection as root, who has no password."""
+
+    def __init__(self, host: str = NODE, timeout_s: float = CLIENT_TIMEOUT_S) -> None:
+        self._node = ""
+        self._connection = pymysql.connect(
+            host=host,
+            user="root",
+            autocommit=True,
+            connect_timeout=1,
+            read_timeout=timeout_s,
+            ssl_disabled=True,
+        )
+
+    def close(self) -> None:
+        attempt(self._connection.close)
+
+    def rows(self, statement: str) -> list[Any]:
+        cursor = self._connection.cursor()
+        try:
+            cursor.execute(statement)
+        except pymysql.Error as error:
+            kind = Refused if error.args[0] in _REFUSING_CODES else Failed
+            raise kind(error.args[-1]) from error
+        return list(cursor.fetchall())
+
+    def node(self) -> str:
+        """Behind a proxy, only the server knows who it is."""
+        self._node = self._node or self.rows("select @@report_host")[0][0]
+        return self._node
+
+    def put(self, number: int) -> None:
+        self.rows(f"insert into {TABLE} (number) values ({number})")
+
+    def has(self, number: int) -> bool:
+        return bool(self.rows(f"select number from {TABLE} where number = {number}"))
+
+    def numbers(self) -> list[int]:
+        return [number for (number,) in self.rows(f"select number from {TABLE}")]
+
+
+def order(statement: str) -> list[Any]:
+    """Runs a statement on this node, and waits as long as an operator would."""
+    with closing(Session(NODE, OPERATOR_TIMEOUT_S)) as server:
+        return server.rows(statement)
+
+
+class MariadbClient(Client):
+    """Stays with one of the hosts until a request fails."""
+
+    def __init__(self, hosts: Sequence[str]) -> None:
+        self._link = Link(Session, hosts)
+        self._reader = Link(lambda host: Session(host, READ_TIMEOUT_S), hosts)
+
+    def write(self, number: int) -> str:
+        with self._link as server:
+            node = server.node()
+            server.put(number)
+        return node
+
+    def lookup(self, number: int) -> tuple[bool, str]:
+        with self._link as server:
+            return server.has(number), server.node()
+
+    def read(self) -> Iterable[int]:
+        with self._reader as server, closing(server):
+            server.rows("set wsrep_sync_wait = 1")
+            return server.numbers()
+
+
+class MysqlServers(System):
+    """What does not depend on the kind of replication."""
+
+    product = "MariaDB"
+    program = "mariadbd"
+    libraries = (pymysql,)
+    config_names = ("my.cnf",)
+    server_pattern = f"--socket={SOCKET}"
+    client_timeout_s = CLIENT_TIMEOUT_S
+    has_lookup = True
+
+    rules = Rules()  # beside those for all option files
+    foreign: Mapping[str, str] = {}  # the beginning of a setting's name, and whose it is
+    reported: Sequence[str] = ()
+    redo_size_name = "innodb_log_file_size"
+
+    init = Option("", f"a file of SQL that runs once in the database `{DATABASE}`")
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        own_files = files_of_this_node(self.config_files)
+        self.theirs: list[Setting] = []
+        for file in self.config_files:
+            lines = [one for line in parse(file) for one in self.adapt(file, line)]
+            self.theirs += lines if file in own_files else []
+
+        # Its __version__ is that of the driver for which it can stand in.
+        release = pymysql.VERSION[:3] if pymysql.is_installed() else ()
+        self.driver = f"{pymysql.title} {'.'.join(map(str, release))}".strip()
+
+    def adapt(self, file: ConfigFile, line: Setting) -> Iterable[Setting]:
+        """Returns what stays of a line of the user's."""
+        for beginning, system in self.foreign.items():
+            if line.name.startswith(beginning):
+                raise file.error(f"a file with {line.name} is for the system {system}")
+        return kept(file, line, self.rules)
+
+    def version(self) -> str:
+        said = output(self.program, "--no-defaults", "--version")
+        return " ".join([self.product, *re.findall(r"Ver ([\d.]+)", said)])
+
+    def variables(self) -> Mapping[str, str]:
+        url = f"mysql://root@{{host}}:{PORT}/{DATABASE}"
+        return {
+            "DATABASE_URL": url,
+            "MYSQL_URL": url,
+            "MYSQL_HOST": "{host}",
+            "MYSQL_PORT": str(PORT),
+            "MYSQL_TCP_PORT": str(PORT),
+            "MYSQL_USER": "root",
+            "MYSQL_DATABASE": DATABASE,
+        }
+
+    def check_options(self) -> None:
+        self.init_script()
+
+    def init_script(self) -> str:
+        try:
+            return Path(self.init).read_text("utf-8", "surrogateescape") if self.init else ""
+        except OSError as error:
+            raise UsageError(f"invalid option init={self.init}: {error.strerror}") from None
+
+    def given(self) -> list[Setting]:
+        """Returns the user's settings, from the files and the command line."""
+        return [*self.theirs, *as_lines(self.overrides)]
+
+    def layout(self) -> list[Setting]:
+        """Returns those with which the data directory is made."""
+        return [line for line in self.given() if line.name in _LAYOUT]
+
+    def write_defaults(self, lines: Iterable[Setting]) -> str:
+        """Writes my.cnf, and returns the option that names it."""
+        for name in [name for name in os.environ if name.startswith(("MYSQL_", "MARIADB_"))]:
+            del os.environ[name]  # they are meant for another server
+
+        ours = {
+            self.redo_size_name: "8M",  # many clusters may run at once
+            "innodb_buffer_pool_size": "32M",
+            "innodb_use_native_aio": 0,  # a hung disk would not stop that
+            "pid_file": RUN_DIR / "mysql.pid",
+            "tmpdir": "/tmp",
+            "report_host": NODE,
+            "skip_name_resolve": "",
+            "max_connect_errors": 1_000_000,
+        }
+        write_lines(DEFAULTS, ["[mysqld]", *as_lines(ours), *lines])
+        return f"--defaults-file={DEFAULTS}"
+
+    def command(self, lines: Iterable[Setting], data: Path = DATA) -> list[str]:
+        """Returns the command of a server with these settings."""
+        return [self.program, self.write_defaults(lines), f"--datadir={data}", self.server_pattern]
+
+    def install_mariadb(self, data: Path, script: str = "") -> None:
+        """Makes a data directory with our schema, and runs the script in it."""
+        schema = RUN_DIR / "schema.sql"
+        write_lines(schema, [*SCHEMA, script])
+        output(
+            "mariadb-install-db",
+            self.write_defaults(self.layout()),
+            f"--datadir={data}",
+            f"--extra-file={schema}",
+            "--skip-test-db",
+            "--auth-root-authentication-method=normal",
+            reason="ERROR",
+        )
+
+    def read_settings(self) -> Mapping[str, object]:
+        told = dict(order("show global variables"))
+        names = [*self.reported, "innodb_flush_log_at_trx_commit", *self.given_settings()]
+        return {name: told[name] for name in names if name in told}
+
+    def given_settings(self) -> Mapping[str, object]:
+        return {line.name: line.value for line in as_lines(self.overrides)}
+
+
+class MysqlCluster(MysqlServers):
+    """Servers that join their cluster by themselves once they run."""
+
+    proxy = Proxy(PORT, http_check("/"), CHECK_PORT)
+    spare = spare_option()
+
+    @abstractmethod
+    def takes_clients(self) -> bool:
+        """Tells whether a proxy may use this node. Several threads ask at once."""
+
+    @abstractmethod
+    def has_joined(self) -> bool: ...
+
+    def cluster_variables(self) -> Mapping[str, str]:
+        return {"MYSQL_HOSTS": f"{{hosts:{PORT}}}"}
+
+    def serve_health_check(self) -> None:
+        """Answers the proxies in the background, as the usual script under xinetd does."""
+        takes_clients = self.takes_clients
+
+        class Handler(BaseHTTPRequestHandler):
+            def handle(self) -> None:
+                attempt(super().handle)  # HAProxy resets its connections
+
+            def do_HEAD(self) -> None:
+                status = HTTPStatus.OK if attempt(takes_clients) else HTTPStatus.SERVICE_UNAVAILABLE
+                self.send_response_only(status)
+                self.end_headers()
+
+        if began_as("proxy"):
+            server = ThreadingHTTPServer((NODE, CHECK_PORT), Handler)
+            threading.Thread(target=server.serve_forever, daemon=True).start()
+
+    @action
+    def join(self) -> str:
+        """Starts the server of this spare."""
+        end_spare()
+        if not wait_until(self.has_joined, OPERATOR_TIMEOUT_S, every_s=0.3):
+            raise Failed(f"{NODE} has not joined the cluster")
+        return f"{NODE} has joined the cluster"
+
+    @action
+    def leave(self) -> str:
+        """Shuts the server down. The node is a spare then."""
+        become_spare()
+        return f"{NODE} has left the cluster"

@@ -1,0 +1,130 @@
+"""One MariaDB server."""
+
+import os
+import re
+import shutil
+import subprocess
+import threading
+from collections.abc import Sequence
+from pathlib import Path
+
+from ringleader import Client, Failed, Role, UsageError
+from ringleader.config import Reason, Rules
+from ringleader.errors import attempt, wait_until
+from ringleader.network import Link
+from ringleader.node import MEMBERS, NODE, NODE_DIR, RUN_DIR, log, write_lines
+from ringleader.process import Server, output
+from ringleader.shared.mycnf import as_lines
+from ringleader.shared.mysql import (
+    AS_ROOT,
+    DATA,
+    DATABASE,
+    PORT,
+    REFUSAL,
+    SOCKET,
+    MariadbClient,
+    MysqlServers,
+    Session,
+)
+
+TEMPLATE = NODE_DIR / "template.sql"  # what init=FILE has made
+GENERAL_LOG = RUN_DIR / "general.log"  # a named pipe
+LOGIN = ("--no-defaults", f"--socket={SOCKET}", "--user=root")
+
+
+def create_database(name: str) -> None:
+    """The client stops at its first error, and so leaves a database alone that exists."""
+    quoted = f"`{name.replace('`', '``')}`"
+    script = f"CREATE DATABASE {quoted};\nUSE {quoted};\n{TEMPLATE.read_text('utf-8')}"
+    output("mariadb", *LOGIN, input=script)
+    log(f"The database {name} exists now.")
+
+
+def create_databases_on_demand(general_log: int) -> None:
+    """Only the general log tells which database a client has asked for."""
+    seen = set()
+    for line in os.fdopen(general_log, errors="replace"):
+        asked = re.search(r"\d Connect\t\S*@\S+ on (.+) using ", line)
+        if asked and asked[1] not in seen:
+            seen.add(asked[1])
+            threading.Thread(target=attempt, args=[create_database, asked[1]], daemon=True).start()
+
+
+class Mariadb(MysqlServers):
+    """One MariaDB server with InnoDB, as the store of a service.
+
+    It accepts any user name and password. A database that does not exist is created as soon as
+    somebody has named it when connecting: that attempt fails, and a later one succeeds. What
+    init=FILE creates is in each such database, too.
+
+        ringleader --store 'mariadb init=schema.sql wait_timeout=5' --works 'job done' -- ./service
+
+    The command line takes any setting of my.cnf. Give each fragment of that file with --config,
+    since !include is not followed.
+    """
+
+    title = "MariaDB"
+    install = "sudo apt install mariadb-server python3-pymysql"
+    store_nodes = "1"
+    has_short_timeouts = False
+    ports = {PORT: "mysql"}
+
+    foreign = {"wsrep_cluster_address": "galera", "group_replication_": "mysql"}
+    reported = ("wait_timeout", "innodb_lock_wait_timeout")
+    rules = Rules(
+        replaced={
+            Reason.PROCESS: "general_log general_log_file innodb_log_file_size",
+            Reason.ACCESS: "skip_grant_tables",
+        }
+    )
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        self._local = Link(Session, [NODE])
+        if not self.config_files:
+            self.theirs = as_lines({"character_set_server": "utf8mb4"})  # as in Debian's my.cnf
+
+    def failover_s(self) -> float:
+        return 20
+
+    def _run_init(self, data: Path) -> str:
+        """Returns a dump of what the file has made. The server listens on no port meanwhile, and
+        has its grant tables, which GRANT needs."""
+        command = [*self.command(self.layout(), data), *AS_ROOT, "--skip-networking"]
+        with subprocess.Popen(command) as server, open(self.init, "rb") as script:
+            wait_until(lambda: server.poll() is not None or output("mariadb-admin", *LOGIN, "ping"))
+            try:
+                output("mariadb", *LOGIN, DATABASE, stdin=script)
+                return output("mariadb-dump", *LOGIN, "--routines", "--hex-blob", DATABASE)
+            except Failed as error:
+                raise UsageError(f"{self.init}: {error}") from None
+            finally:
+                server.terminate()
+
+    def _create_data(self) -> None:
+        """The folder gets its name last, so a start that is interrupted begins anew."""
+        draft = NODE_DIR / "draft"
+        shutil.rmtree(draft, ignore_errors=True)
+        self.install_mariadb(draft)
+        write_lines(TEMPLATE, [self._run_init(draft)] if self.init else [])
+        draft.rename(DATA)
+
+    def start(self) -> int:
+        if not DATA.exists():
+            self._create_data()
+
+        os.mkfifo(GENERAL_LOG)
+        pipe = os.open(GENERAL_LOG, os.O_RDWR)  # so it does not end when the server does
+        threading.Thread(target=create_databases_on_demand, args=[pipe], daemon=True).start()
+
+        ours = {"skip_grant_tables": "", "general_log": "", "general_log_file": GENERAL_LOG}
+        command = [*self.command([*as_lines(ours), *self.given()]), *AS_ROOT]
+        return Server(command, refusal=REFUSAL).run()
+
+    def role(self) -> Role:
+        with self._local as server:
+            server.rows("select 1")
+        return Role("leader")
+
+    def client(self) -> Client:
+        return MariadbClient(MEMBERS)

@@ -1,0 +1,170 @@
+"""One Memcached."""
+
+import os
+import re
+import shlex
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
+from typing import Any
+
+from ringleader import Client, Library, Refused, Remedies, Role, System
+from ringleader.config import ConfigFile, Reason, Rules
+from ringleader.node import MEMBERS
+from ringleader.process import Server, output
+
+pymemcache = Library("pymemcache", errors=("MemcacheError",))
+
+PORT = 11211
+KEY = "ringleader:writes"  # the numbers, with blanks between them
+
+RULES = Rules(
+    replaced={Reason.ADDRESS: "listen port", Reason.PATH: "logfile"},
+    left_out={
+        Reason.PATH: "pidfile unix-* memory-file ext_*",
+        Reason.CERTIFICATE: "enable-ssl ssl_*",
+        Reason.PROCESS: "daemon user lock-memory enable-largepages enable-coredumps",
+        Reason.ACCESS: "enable-sasl auth-file protocol",
+    },
+)
+# The short flags that the rules concern, and the variables of /etc/sysconfig/memcached.
+LONG_NAMES = {
+    "a": "unix-mask",
+    "B": "protocol",
+    "d": "daemon",
+    "e": "memory-file",
+    "k": "lock-memory",
+    "l": "listen",
+    "L": "enable-largepages",
+    "o": "extended",
+    "p": "port",
+    "P": "pidfile",
+    "r": "enable-coredumps",
+    "s": "unix-socket",
+    "S": "enable-sasl",
+    "u": "user",
+    "Y": "auth-file",
+    "Z": "enable-ssl",
+}
+VARIABLES = {"PORT": "-p", "USER": "-u", "MAXCONN": "-c", "CACHESIZE": "-m", "OPTIONS": ""}
+
+
+def words_of(file: ConfigFile) -> Iterator[str]:
+    """Yields the command line that Debian's or Red Hat's file stands for."""
+    for number, line in file.lines():
+        try:
+            words = shlex.split(line, comments=True)
+        except ValueError:
+            raise file.error("a quote is not closed", number) from None
+
+        name, _, value = words[0].partition("=")
+        if name in VARIABLES:
+            yield from f"{VARIABLES[name]} {value}".split()
+        elif name.lower() == "logfile":
+            yield "--logfile"
+        elif name.startswith("-"):
+            yield from words
+        else:
+            raise file.error("expected a flag of memcached, such as -m 64", number)
+
+
+def as_flag(name: str, value: str) -> str:
+    if len(name) == 1 or name in ("vv", "vvv"):
+        return f"-{name}{value}"
+    return f"--{name}={value}" if value else f"--{name}"
+
+
+def kept_flags(file: ConfigFile) -> Iterator[str]:
+    flags = re.findall(r"(?:--([\w-]+)=?|-(\w)) ?(?!-)(\S*)", " ".join(words_of(file)))
+    for long, short, value in flags:
+        name = long or LONG_NAMES.get(short, short)
+        if name == "extended":
+            for part in value.split(","):
+                if file.keeps(part.partition("=")[0], part, RULES):
+                    yield as_flag(name, part)
+        elif file.keeps(name, value, RULES):
+            yield as_flag(name, value)
+
+
+class Memcached(System):
+    """One Memcached, as the store of a service. It has no disk, so every restart empties it.
+
+        ringleader --store 'memcached --memory-limit=16' --works 'job done' -- ./service
+
+    The command line takes any flag of memcached. --config takes Debian's memcached.conf, or Red
+    Hat's /etc/sysconfig/memcached.
+    """
+
+    title = "Memcached"
+    install = "sudo apt install memcached python3-pymemcache"
+    libraries = (pymemcache,)
+    driver = pymemcache
+    config_names = ("memcached.conf",)
+    store_nodes = "1"
+    has_short_timeouts = False
+    ports = {PORT: "memcached"}
+    server_pattern = f"memcached --port={PORT}"
+    remedies = Remedies(lost_on_restart="Memcached keeps nothing on a disk")
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        self.flags = [flag for file in self.config_files for flag in kept_flags(file)]
+        self.flags += [as_flag(name, value) for name, value in self.overrides.items()]
+
+    def version(self) -> str:
+        return f"Memcached {output('memcached', '--version').split()[1]}"
+
+    def failover_s(self) -> float:
+        return 20
+
+    def variables(self) -> Mapping[str, str]:
+        return {
+            "MEMCACHED_SERVERS": f"{{hosts:{PORT}}}",
+            "MEMCACHE_SERVERS": f"{{hosts:{PORT}}}",
+            "MEMCACHED_HOST": "{host}",
+            "MEMCACHED_PORT": str(PORT),
+        }
+
+    def start(self) -> int:
+        as_root = ["--user=root"] if os.getuid() == 0 else []  # it refuses root unless it is told
+        ours = [f"--port={PORT}", "--listen=0.0.0.0", "--threads=1", *as_root]
+        return Server(["memcached", *ours, *self.flags], refusal=r"memcached: .+").run()
+
+    @cached_property
+    def server(self) -> Any:
+        """The driver connects when it is used, and again after a failure."""
+        return pymemcache.Client(
+            (MEMBERS[0], PORT),
+            connect_timeout=self.client_timeout_s,
+            timeout=self.client_timeout_s,
+            default_noreply=False,
+        )
+
+    def role(self) -> Role:
+        self.server.version()
+        return Role("leader")
+
+    def read_settings(self) -> Mapping[str, object]:
+        told = {
+            name.decode(): value.decode() if isinstance(value, bytes) else value
+            for name, value in self.server.stats("settings").items()
+        }
+        return {name: told[name] for name in ("maxbytes", "maxconns", "evictions", "idle_timeout")}
+
+    def given_settings(self) -> Mapping[str, object]:
+        return self.overrides
+
+    def client(self) -> Client:
+        return MemcachedClient(self.server)
+
+
+class MemcachedClient(Client):
+    def __init__(self, server: Any) -> None:
+        self._server = server
+
+    def write(self, number: int) -> str:
+        if not (self._server.append(KEY, f" {number}") or self._server.add(KEY, str(number))):
+            raise Refused("it was not stored")
+        return MEMBERS[0]
+
+    def read(self) -> Iterable[int]:
+        return map(int, self._server.get(KEY, b"").split())

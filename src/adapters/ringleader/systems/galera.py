@@ -1,0 +1,333 @@
+"""MariaDB with Galera."""
+
+import os
+import re
+import shutil
+import signal
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import closing
+from pathlib import Path
+
+from ringleader import Client, Failed, Refused, Remedies, Role, UsageError, action
+from ringleader.config import ConfigFile, Reason, Rules, seconds
+from ringleader.errors import attempt, wait_until
+from ringleader.membership import began_as, begin_as
+from ringleader.network import Link
+from ringleader.node import (
+    HOME,
+    IP,
+    KIND,
+    NODE,
+    NODE_DIR,
+    RUN_DIR,
+    SHORT,
+    WAS_READY,
+    Mark,
+    log,
+    write_lines,
+)
+from ringleader.process import (
+    Server,
+    has_exited,
+    not_root,
+    output,
+    require,
+    server_pid,
+    start_again,
+)
+from ringleader.proxy import proxies
+from ringleader.shared.mycnf import Setting, as_lines, is_off, value_of
+from ringleader.shared.mysql import DATA, PORT, REFUSAL, MariadbClient, MysqlCluster, Session, order
+
+OPTIONS = "wsrep_provider_options"
+SHORT_OPTIONS = {
+    "evs.suspect_timeout": "PT2S",
+    "evs.inactive_timeout": "PT6S",
+    "evs.keepalive_period": "PT0.5S",
+}
+OPTION_RULES = Rules(
+    replaced={Reason.PROCESS: "gcache.size"},
+    left_out={
+        Reason.ADDRESS: "base_host *_port *_addr ist.recv_bind",
+        Reason.PEERS: "pc.bootstrap",
+        Reason.PATH: "base_dir gcache.dir gcache.name",
+        Reason.CERTIFICATE: "socket.ssl*",
+        Reason.PROCESS: "gcache.*_size",
+    },
+)
+
+STATUS = "show global status like 'wsrep%'"
+SAVED_STATE = DATA / "grastate.dat"
+RECEIVES_COPY = Mark("sst_in_progress", DATA)  # the script of a state transfer sets it
+NEW_CLUSTER = Mark("new-cluster", RUN_DIR)  # for the next start of the server
+ARBITER_SYNCED = Mark("arbiter-synced", RUN_DIR)
+
+
+def split_options(text: str) -> dict[str, str]:
+    parts = (part.partition("=") for part in text.split(";") if part.strip())
+    return {name.strip(): value.strip() for name, _, value in parts}
+
+
+def join_options(options: Mapping[str, str]) -> str:
+    return ";".join(f"{name}={value}" for name, value in options.items())
+
+
+def status_of(host: str) -> dict[str, str]:
+    with closing(Session(host)) as server:
+        return dict(server.rows(STATUS))
+
+
+def is_synced(host: str) -> bool:
+    return status_of(host).get("wsrep_local_state_comment") == "Synced"
+
+
+def cluster_address() -> str:
+    return "gcomm://" + ",".join(began_as("member", "arbiter", "spare"))
+
+
+def note_arbiter_state(line: str) -> None:
+    if shift := re.search(r"Shifting \S+ -> (\S+)", line):
+        (ARBITER_SYNCED.set if shift[1] == "SYNCED" else ARBITER_SYNCED.clear)()
+
+
+def runs_new_cluster() -> bool:
+    return "--wsrep-new-cluster" in Path(f"/proc/{server_pid()}/cmdline").read_text()
+
+
+def restart_as_new_cluster() -> None:
+    """Ends a server that waits for a Primary component. It has not opened its tables yet."""
+    if has_exited():
+        start_again()
+    elif not runs_new_cluster():
+        os.kill(server_pid(), signal.SIGKILL)
+
+
+class Galera(MysqlCluster):
+    """Every member of the Primary component takes writes, and counts as a leader. As under Debian's
+    unit, a server is started again only if a signal has ended it. An arbiter runs garbd. A proxy
+    runs HAProxy, which uses a member that is Synced, as with clustercheck.
+
+    Each of our clients uses the server beside it. The one outside stays with a server until a
+    request fails, and gives each 1 s to accept the connection.
+
+        ringleader survey galera --config 50-server.cnf --config 60-galera.cnf
+        ringleader -- galera evs.suspect_timeout=PT10S A:pc.weight=2 --wsrep-sync-wait=1
+
+    Give each fragment of my.cnf with --config, since !include is not followed. Files that name
+    different nodes go to one node each. The command line takes any setting of my.cnf, and those
+    with a dot go into wsrep_provider_options. gcache.size is 16M unless it is given there.
+
+    Roles:
+        leader        is in the Primary component, and ready
+        syncing       receives the data that it lacks
+        non-primary   is in a component without a majority
+        disconnected  is in none
+    """
+
+    title = "MariaDB Galera"
+    install = "sudo apt install mariadb-server galera-4 galera-arbitrator-4 rsync python3-pymysql"
+    kinds = ("arbiter",)
+    has_many_leaders = True
+    ports = {PORT: "mysql", 4567: "galera", 4568: "galera-ist", 4444: "galera-sst"}
+    remedies = Remedies(
+        downtime="to drop a silent member sooner, see `evs.suspect_timeout`",
+        app_waits="Set timeouts for connecting and for reading, and try another member after a "
+        "failure, or connect through a proxy (--set kinds=D=proxy).",
+        app_errors="Connect to another member after a failure, also after error 1047, or connect "
+        "through a proxy (--set kinds=D=proxy).",
+    )
+
+    foreign = {"group_replication_": "mysql"}
+    reported = ("wsrep_cluster_name", "wsrep_sync_wait", "wsrep_sst_method")
+    rules = Rules(
+        replaced={
+            Reason.ADDRESS: "wsrep_node_address wsrep_node_name",
+            Reason.PEERS: "wsrep_cluster_address",
+            Reason.PATH: "wsrep_provider",
+            Reason.PROCESS: "innodb_log_file_size",
+            Reason.ACCESS: "wsrep_sst_auth",
+        },
+        left_out={Reason.PEERS: "wsrep_sst_donor wsrep_new_cluster wsrep_start_position"},
+    )
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        self._local = Link(Session, [NODE])
+        self.cluster_name = value_of(self.given(), "wsrep_cluster_name", "ring")
+        if is_off(value_of(self.given(), "wsrep_on")):
+            raise UsageError("wsrep_on is off, so these servers would form no cluster")
+
+        self.given_options = split_options(value_of(self.theirs, OPTIONS))
+        for line in as_lines(self.overrides):
+            if line.name == OPTIONS:
+                self.given_options |= split_options(self.overrides.pop(line.spelling))
+            elif "." in line.name:
+                self.given_options[line.name] = self.overrides.pop(line.spelling)
+
+        # Galera demands that its timeouts fit each other, so ours are not mixed with a file's.
+        is_short = SHORT and "evs." not in value_of(self.theirs, OPTIONS)
+        self.provider_options = (SHORT_OPTIONS if is_short else {}) | self.given_options
+
+    def adapt(self, file: ConfigFile, line: Setting) -> Iterable[Setting]:
+        if line.name == OPTIONS:
+            options = file.kept(split_options(line.value), OPTION_RULES)
+            return [Setting(OPTIONS, join_options(options))]
+
+        is_shipped = line.value in ("rsync", "rsync_wan", "mariabackup")
+        if line.name == "wsrep_sst_method" and not is_shipped and not self.run_commands:
+            file.replace(line.name, Reason.COMMAND)
+            return []
+        if line.name == "wsrep_sst_auth":
+            line = Setting(line.name, line.value.partition(":")[2])  # the part that is secret
+        return super().adapt(file, line)
+
+    def version(self) -> str:
+        require("rsync")
+        galera = re.findall(r"INFO: \D*([\d.]*\d)", output("garbd", "--version"))
+        return ", Galera ".join([super().version(), *galera[:1]])
+
+    def failover_s(self) -> float:
+        return seconds(self.provider_options.get("evs.suspect_timeout", "PT5S")) + 5
+
+    # ---- starting ----
+
+    def check_options(self) -> None:
+        super().check_options()
+        has_backup = shutil.which("mariadb-backup") and shutil.which("socat")
+        if value_of(self.given(), "wsrep_sst_method") == "mariabackup" and not has_backup:
+            raise UsageError("mariabackup is not installed: sudo apt install mariadb-backup socat")
+
+    def _server_command(self) -> list[str]:
+        ours = {
+            "binlog_format": "row",
+            "innodb_autoinc_lock_mode": 2,
+            "wsrep_on": "on",
+            "wsrep_provider": "/usr/lib/galera/libgalera_smm.so",
+            "wsrep_cluster_name": self.cluster_name,
+            "wsrep_cluster_address": cluster_address(),
+            "wsrep_node_name": NODE,
+            "wsrep_node_address": IP,
+            "wsrep_sst_auth": "root:",
+        }
+        options = Setting(OPTIONS, join_options({"gcache.size": "16M", **self.provider_options}))
+        # As root, the rsync that copies the data would turn into `nobody`.
+        command = [*not_root(), *self.command([*as_lines(ours), *self.given(), options])]
+
+        if SAVED_STATE.exists():  # what Debian's unit does with galera_recovery
+            said = attempt(output, *command, "--wsrep-recover") or ""
+            log(said.rstrip())
+            for position in re.findall(r"Recovered position: (\S+)", said):
+                command.append(f"--wsrep-start-position={position}")
+
+        if NEW_CLUSTER:
+            NEW_CLUSTER.clear()
+            command.append("--wsrep-new-cluster")
+        return command
+
+    def _run_arbiter(self) -> int:
+        wait_until(lambda: WAS_READY or is_synced(began_as("member")[-1]), every_s=0.3)
+        command = [
+            "garbd",
+            f"--group={self.cluster_name}",
+            f"--name={NODE}",
+            f"--address={cluster_address()}",
+            f"--workdir={NODE_DIR}",
+            f"--options={join_options(self.provider_options)}",
+        ]
+        return Server(command, on_line=note_arbiter_state, on_exit=ARBITER_SYNCED.clear).run()
+
+    def start(self) -> int:
+        begin_as("spare" if self.spare else KIND)
+        if KIND == "arbiter":
+            return self._run_arbiter()
+
+        DATA.mkdir(exist_ok=True)
+        founders = began_as("member")
+        if not WAS_READY and founders[0] == NODE:
+            self.install_mariadb(DATA, self.init_script())
+            NEW_CLUSTER.set()
+        elif not WAS_READY:  # one after the other, because a donor serves one copy at a time
+            wait_until(lambda: is_synced(founders[founders.index(NODE) - 1]), every_s=0.3)
+
+        self.serve_health_check()
+        return Server(self._server_command, "on-abort", refusal=REFUSAL).run()
+
+    # ---- watching ----
+
+    def _status(self) -> dict[str, str]:
+        with self._local as server:
+            return dict(server.rows(STATUS))
+
+    def role(self) -> Role | None:
+        if KIND == "arbiter":
+            return Role("arbiter") if ARBITER_SYNCED else None
+
+        status = attempt(self._status)
+        if not status:  # a server that receives a full copy accepts no connection yet
+            return Role("syncing") if RECEIVES_COPY and not has_exited() else None
+        if status["wsrep_cluster_status"] != "Primary":
+            return Role(status["wsrep_cluster_status"].lower())
+        return Role("leader" if status["wsrep_ready"] == "ON" else "syncing")
+
+    def can_fail_over(self) -> bool:
+        if KIND == "arbiter":
+            return True
+        is_whole = int(self._status()["wsrep_cluster_size"]) >= len(began_as("member", "arbiter"))
+        return is_whole and all(map(is_synced, began_as("member")))
+
+    def takes_clients(self) -> bool:
+        return is_synced(NODE)
+
+    def has_joined(self) -> bool:
+        return bool(ARBITER_SYNCED) or is_synced(NODE)
+
+    def read_settings(self) -> Mapping[str, object]:
+        told = split_options(order(f"select @@{OPTIONS}")[0][0])
+        names = ["evs.suspect_timeout", "evs.inactive_timeout", *self.provider_options]
+        return {**{name: told[name] for name in names if name in told}, **super().read_settings()}
+
+    def client(self) -> Client:
+        return MariadbClient(proxies() or HOME)
+
+    # ---- actions ----
+
+    @action
+    def bootstrap(self) -> str:
+        """Sets pc.bootstrap, or does what galera_new_cluster does if the server is not up."""
+        if KIND == "arbiter":
+            raise Refused(f"{NODE} is an arbiter, and has no data to begin with")
+
+        if status := attempt(status_of, NODE):
+            if status["wsrep_cluster_status"] == "Primary":
+                raise Refused(f"{NODE} is in a Primary component already")
+            order(f"set global {OPTIONS} = 'pc.bootstrap=yes'")
+        elif "safe_to_bootstrap: 1" not in (attempt(SAVED_STATE.read_text) or ""):
+            raise Refused(f"grastate.dat on {NODE} does not say safe_to_bootstrap: 1")
+        else:
+            NEW_CLUSTER.set()
+            while not wait_until(lambda: not NEW_CLUSTER, timeout_s=0.5):
+                attempt(restart_as_new_cluster)
+
+        if not wait_until(lambda: status_of(NODE)["wsrep_cluster_status"] == "Primary", 30):
+            raise Failed(f"{NODE} has formed no Primary component")
+        return f"{NODE} has formed a new Primary component"
+
+    @action
+    def force_bootstrap(self) -> str:
+        """Does the same, but first sets safe_to_bootstrap in grastate.dat."""
+        if SAVED_STATE.exists() and not attempt(status_of, NODE):
+            saved = SAVED_STATE.read_text().replace("bootstrap: 0", "bootstrap: 1")
+            write_lines(SAVED_STATE, saved.splitlines())
+        return self.bootstrap()
+
+    @action
+    def desync(self) -> str:
+        """Sets wsrep_desync, as before a backup."""
+        order("set global wsrep_desync = on")
+        return f"{NODE} takes no part in flow control"
+
+    @action
+    def resync(self) -> str:
+        """Ends that."""
+        order("set global wsrep_desync = off")
+        return f"{NODE} takes part in flow control again"

@@ -1,0 +1,420 @@
+"""A MongoDB replica set."""
+
+import json
+import re
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
+from pathlib import Path
+from typing import Any
+from urllib.parse import quote, urlencode
+
+from ringleader import Client, Failed, Library, Remedies, Role, System, UsageError, action
+from ringleader.config import ConfigFile, Reason, Rules, Tree, for_this_node, seconds, yaml
+from ringleader.errors import attempt, wait_until
+from ringleader.membership import (
+    become_spare,
+    began_as,
+    begin_as,
+    end_spare,
+    require_same,
+    spare_option,
+    successor,
+)
+from ringleader.network import listens
+from ringleader.node import (
+    KIND,
+    MEMBERS,
+    NODE,
+    NODE_DIR,
+    NODES,
+    NUMBER,
+    RUN_DIR,
+    SHARED_DIR,
+    SHORT,
+    SPARE,
+    WAS_READY,
+    write_lines,
+)
+from ringleader.options import typed, with_prefix
+from ringleader.process import Process, Server, output
+
+pymongo = Library("pymongo", errors=("errors.PyMongoError",), title="PyMongo")
+
+PORT = 27017
+CONFIG = RUN_DIR / "mongod.conf"
+ROLES = {1: "candidate", 2: "follower", 5: "syncing", 7: "arbiter", 9: "rollback"}  # by myState
+# The first line that is not part of its log, or the reason of an error in that.
+REFUSAL = r'(?m)^([^{\n].+)|"s":"[EF]".*?"(?:errmsg|error|reason)":"((?:\\.|[^"\\])+)'
+
+SET_SETTINGS = (
+    "electionTimeoutMillis",
+    "heartbeatIntervalMillis",
+    "heartbeatTimeoutSecs",
+    "catchUpTimeoutMillis",
+    "catchUpTakeoverDelayMillis",
+    "chainingAllowed",
+)
+DEFAULTS = {
+    "replication.replSetName": "ring",
+    "net.bindIpAll": "true",
+    "net.unixDomainSocket.enabled": "false",
+    "net.compression.compressors": "disabled",  # so that packets can be named
+    "storage.dbPath": str(NODE_DIR),
+    "storage.wiredTiger.engineConfig.cacheSizeGB": "0.25",
+    "timeoutMS": "2000",
+}
+SHORT_SETTINGS = {
+    "electionTimeoutMillis": "2000",
+    "heartbeatIntervalMillis": "500",
+    "heartbeatTimeoutSecs": "2",
+    "setParameter.shutdownTimeoutMillisForSignaledShutdown": "1000",
+    "heartbeatFrequencyMS": "1000",
+    "connectTimeoutMS": "2000",
+}
+RULES = Rules(
+    replaced={
+        Reason.ADDRESS: "net.port* net.bindIp*",
+        Reason.PATH: "storage.dbPath systemLog.path systemLog.destination",
+        Reason.PROCESS: "*.cacheSize*",
+    },
+    left_out={
+        Reason.ADDRESS: "net.ipv6 net.http.*",
+        Reason.PEERS: "sharding.*",
+        Reason.CERTIFICATE: "net.tls.* net.ssl.* security.*encryption* security.kmip.* "
+        "security.vault.* setParameter.tls* setParameter.*ssl* setParameter.ocsp*",
+        Reason.PATH: "net.unixDomainSocket.* *Path",
+        Reason.PROCESS: "processManagement.* systemLog.* auditLog.* cloud.* snmp.*",
+        Reason.ACCESS: "security.*auth* security.keyFile security.cluster* security.ldap.* "
+        "security.sasl.* setParameter.*auth* setParameter.ldap*",
+    },
+)
+
+
+def flattened(tree: Tree, prefix: str = "") -> Iterator[tuple[str, Any]]:
+    for key, value in tree.items():
+        if isinstance(value, dict):
+            yield from flattened(value, f"{prefix}{key}.")
+        elif value != "":
+            yield f"{prefix}{key}", value
+
+
+def read_config(file: ConfigFile) -> Tree:
+    """Returns what stays of a mongod.conf, by names with dots."""
+    if re.search(r"(?mi)^(dbpath|replSet)\s*=", file.text):
+        raise file.error("this is the old format, which `mongod -f FILE --outputConfig` converts")
+
+    file.yaml()  # checks it, but takes `off` for false, which mongod does not
+    settings = dict(flattened(yaml.load(file.text, yaml.BaseLoader)))
+    if odd := [name for name in settings if "." not in name]:
+        raise file.error(f"{odd[0]} is no section of a mongod.conf")
+    if "sharding.configDB" in settings:
+        raise file.error("this is a file of mongos; give that of a member of a replica set")
+
+    if "replication.replSet" in settings:
+        settings["replication.replSetName"] = settings.pop("replication.replSet")
+    if str(settings.get("storage.journal.enabled")).lower() == "true":
+        del settings["storage.journal.enabled"]  # since 6.1 it is always on, and this is refused
+        file.leave_out("storage.journal.enabled", Reason.PROCESS)
+    return file.kept(settings, RULES)
+
+
+def node_of(host: str) -> str:
+    return host.partition(":")[0].upper()
+
+
+def member_file(node: str) -> Path:
+    return SHARED_DIR / f"member-{node}"
+
+
+def member_of(node: str) -> Tree:
+    """Returns the node's entry in the configuration of the replica set."""
+    return dict(json.loads(member_file(node).read_text()))
+
+
+def order(*command: object, at: str | Sequence[str] = NODE, **fields: object) -> Any:
+    """Runs a command on one node, or on the primary among several."""
+    with pymongo.MongoClient(at, directConnection=isinstance(at, str)) as client:
+        try:
+            return client.admin.command(*command, **fields)
+        except pymongo.errors.OperationFailure as error:
+            raise Failed(error.details["errmsg"]) from error
+
+
+def change_members(
+    removed: Sequence[str] = (), added: Sequence[str] = (), force: bool = False
+) -> str:
+    at = NODE if force else NODES
+    config = order("replSetGetConfig", at=at)["config"]
+    members = [one for one in config["members"] if node_of(one["host"]) not in removed]
+    members += map(member_of, added)
+
+    config.update(members=members, version=config["version"] + 1)
+    order("replSetReconfig", config, at=at, force=force)
+    return f"the members are {', '.join(node_of(one['host']) for one in members)}"
+
+
+class Mongodb(System):
+    """Each node runs a mongod. Our client knows all nodes, and reads from the primary.
+
+        ringleader survey mongodb --config mongod.conf
+        ringleader -- mongodb w=1 electionTimeoutMillis=5000 C:member.priority=0
+
+    Several files go to one node each. A mongod.conf has neither the users, so access control is
+    left out, nor the timeouts of rs.conf(). The command line takes:
+
+        electionTimeoutMillis, heartbeatIntervalMillis, heartbeatTimeoutSecs, catchUpTimeoutMillis,
+                           catchUpTakeoverDelayMillis and chainingAllowed, for the replica set
+        B:member.NAME      a field of B as a member: priority, votes, hidden, secondaryDelaySecs
+        SECTION.NAME       a setting of mongod.conf, such as setParameter.enableFlowControl
+        any other name     for our client's connection string, such as w, journal and timeoutMS
+
+    Roles:
+        leader      is writable, as `hello` says
+        candidate   is PRIMARY in rs.status(), which can be 10 s earlier
+        follower    is a secondary; `witness` with priority 0, and `observer` without a vote
+        arbiter, syncing, rollback, recovering, removed
+    """
+
+    title = "MongoDB replica set"
+    install = (
+        "micromamba create -y -p ~/.local/share/ringleader/mongodb -c conda-forge "
+        "mongodb pymongo pyyaml"
+    )
+    libraries = (pymongo, yaml)
+    driver = pymongo
+    has_lookup = True
+    config_names = ("mongod.conf",)
+    kinds = ("arbiter",)
+    ports = {PORT: "mongodb"}
+    server_pattern = f"mongod --config={CONFIG}"
+    remedies = Remedies(
+        lost_writes="see the write concern, `w=majority` with `journal=true`",
+        downtime="for a quicker failover, see `electionTimeoutMillis`",
+        app_waits="Set timeoutMS or socketTimeoutMS, and name all members and the replicaSet in "
+        "the connection string.",
+        app_errors="Name all members and the replicaSet in the connection string, without "
+        "directConnection, and repeat a request that has failed.",
+    )
+
+    spare = spare_option()
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        files = [read_config(file) for file in self.config_files]
+        if len({str(file.get("replication.replSetName")) for file in files}) > 1:
+            raise UsageError("the files do not have the same replication.replSetName")
+
+        theirs: Tree = for_this_node(files, {})
+        given = DEFAULTS | (SHORT_SETTINGS if SHORT else {}) | theirs | self.overrides
+        self.set_name = str(given["replication.replSetName"])
+        self.set_settings = {name: typed(given.pop(name)) for name in SET_SETTINGS if name in given}
+        self.member_fields = {
+            name: typed(given.pop(f"member.{name}")) for name in with_prefix(given, "member.")
+        }
+        self.parameters = {
+            name: given.pop(f"setParameter.{name}") for name in with_prefix(given, "setParameter.")
+        }
+        self.server_settings = {name: value for name, value in given.items() if "." in name}
+        self.client_options = {name: value for name, value in given.items() if "." not in name}
+        self.client_timeout_s = seconds(given["timeoutMS"], unit_s=0.001)
+
+        self._voters: list[str] = []
+        self._config_version = None
+
+    def version(self) -> str:
+        return f"MongoDB {output('mongod', '--version').split()[2].removeprefix('v')}"
+
+    def failover_s(self) -> float:
+        election_ms = self.set_settings.get("electionTimeoutMillis", 10_000)
+        return 2.4 * seconds(election_ms, unit_s=0.001) + 1
+
+    def variables(self) -> Mapping[str, str]:
+        uri = f"mongodb://{{hosts:{PORT}}}/?replicaSet={quote(self.set_name)}"
+        return dict.fromkeys(("MONGODB_URI", "MONGODB_URL", "MONGO_URI", "MONGO_URL"), uri)
+
+    def uri(self, hosts: Iterable[str]) -> str:
+        """Returns the connection string of our client."""
+        options = {"replicaSet": self.set_name, **self.client_options}
+        return f"mongodb://{','.join(hosts)}/?{urlencode(options)}"
+
+    # ---- starting ----
+
+    def check_options(self) -> None:
+        try:
+            pymongo.uri_parser.parse_uri(self.uri(NODES))
+        except (ValueError, pymongo.errors.ConfigurationError) as error:
+            raise UsageError(f"invalid option for the connection string: {error}") from None
+
+    def _is_initiated(self, server: Process) -> bool:
+        members = [member_of(node) for node in began_as("member", "arbiter")]
+        config = {"_id": self.set_name, "members": members, "settings": self.set_settings}
+        try:
+            self._admin.command("replSetInitiate", config)
+        except pymongo.errors.OperationFailure as error:
+            if error.details["codeName"] == "InvalidReplicaSetConfig" and not WAS_READY:
+                server.kill()
+                raise UsageError(error.details["errmsg"]) from None
+            return bool(error.details["codeName"] == "AlreadyInitialized")
+        return True
+
+    def _initiate(self, server: Process) -> None:
+        wait_until(lambda: server.poll() is not None or self._is_initiated(server), every_s=0.2)
+        self._admin.client.close()
+        del self._admin
+
+    def start(self) -> int:
+        member = {"_id": NUMBER - 1, "host": NODE, "arbiterOnly": KIND == "arbiter"}
+        write_lines(member_file(NODE), [json.dumps(member | self.member_fields)])
+        require_same(self.set_settings)
+        begin_as("spare" if self.spare else KIND)
+
+        able = [node for node in began_as("member") if member_of(node).get("priority") != 0]
+        if not able:
+            raise UsageError("all members have priority 0")
+
+        CONFIG.write_text(yaml.safe_dump({**self.server_settings, "setParameter": self.parameters}))
+        on_start = self._initiate if able[0] == NODE else None
+        return Server(self.server_pattern.split(), refusal=REFUSAL, on_start=on_start).run()
+
+    # ---- watching ----
+
+    @cached_property
+    def _admin(self) -> Any:
+        """This node's database `admin`. A request fails at once while the server is down."""
+        return pymongo.MongoClient(
+            directConnection=True, serverSelectionTimeoutMS=0, heartbeatFrequencyMS=500
+        ).admin
+
+    def can_fail_over(self) -> bool:
+        states = {one["stateStr"] for one in self._admin.command("replSetGetStatus")["members"]}
+        is_settled = states <= {"PRIMARY", "SECONDARY", "ARBITER"}
+        return is_settled and "primary" in self._admin.command("hello")
+
+    def _update_voters(self, hello: Tree) -> None:
+        if hello.get("setVersion") != self._config_version:
+            members = self._admin.command("replSetGetConfig")["config"]["members"]
+            voters = sorted(node_of(one["host"]) for one in members if one["votes"])
+            self._voters = voters if self._voters or voters != NODES else []
+            self._config_version = hello.get("setVersion")
+
+    def role(self) -> Role | None:
+        try:
+            status, hello = self._admin.command("replSetGetStatus"), self._admin.command("hello")
+        except pymongo.errors.OperationFailure as error:
+            is_removed = error.details["codeName"] == "InvalidReplicaSetConfig"
+            return Role("removed") if is_removed else None
+
+        self._update_voters(hello)
+        if hello["isWritablePrimary"]:
+            return Role("leader", int(str(hello["electionId"])[8:], 16), voters=self._voters)
+
+        name = ROLES.get(status["myState"], "recovering")
+        if name == "follower" and hello.get("passive"):
+            name = "observer" if self._voters and NODE not in self._voters else "witness"
+        leader = node_of(hello.get("primary", ""))
+        return Role(name, max(0, status["term"]), None if leader == NODE else leader, self._voters)
+
+    def read_settings(self) -> Mapping[str, object]:
+        config = order("replSetGetConfig")["config"]
+        parameters = order("getParameter", "*")
+        concern = order("getDefaultRWConcern").get("defaultWriteConcern", {})
+        told = dict(flattened(order("getCmdLineOpts")["parsed"])) | config["settings"]
+        told |= {f"setParameter.{name}": value for name, value in parameters.items()}
+
+        names = [*SET_SETTINGS[:2], *self.set_settings, *self.overrides]
+        names += (f"setParameter.{name}" for name in self.parameters)
+        return {
+            "replSetName": config["_id"],
+            "defaultWriteConcern": concern.get("w", 1),
+            **{name: told[name] for name in names if name in told},
+        }
+
+    def given_settings(self) -> Mapping[str, object]:
+        return self.overrides
+
+    def client(self) -> Client:
+        return ReplicaSetClient(self)
+
+    # ---- actions ----
+
+    @action
+    def resign(self, target: str | None = None) -> str:
+        """rs.stepDown(), with a target after rs.freeze() on the other secondaries. They stand for
+        no election for 60 s, or for 5 s with short timeouts."""
+        barred_s, catch_up_s = (5, 2) if SHORT else (60, 10)
+        if target and order("hello")["isWritablePrimary"]:
+            members = order("replSetGetStatus")["members"]
+            able = {node_of(one["name"]) for one in members if one["stateStr"] == "SECONDARY"}
+            for rival in able - {successor(able, target)}:
+                order("replSetFreeze", barred_s, at=rival)
+
+        order("replSetStepDown", barred_s, secondaryCatchUpPeriodSecs=catch_up_s)
+        return f"{NODE} has stepped down"
+
+    @action
+    def join(self) -> str:
+        """rs.add() for this spare or removed node"""
+        if SPARE:
+            end_spare()
+        wait_until(lambda: listens(NODE, PORT))
+        return change_members(added=[NODE])
+
+    @action
+    def remove(self, target: str) -> str:
+        """rs.remove()"""
+        return change_members(removed=[target])
+
+    @action
+    def leave(self) -> str:
+        """Removes this node and stops its server. It is a spare then."""
+        said = self.remove(NODE)
+        become_spare()
+        return said
+
+    @action
+    def force_reconfig(self) -> str:
+        """rs.reconfig() with force, to the members that this one takes for healthy"""
+        members = order("replSetGetStatus")["members"]
+        lost = [node_of(one["name"]) for one in members if not one["health"]]
+        return change_members(removed=lost, force=True)
+
+
+class ReplicaSetClient(Client):
+    """Each number has a document, which counts how often it was written."""
+
+    def __init__(self, system: Mongodb) -> None:
+        class LastAnswer(pymongo.monitoring.CommandListener):  # type: ignore[name-defined,misc]
+            """Tells which node has answered. The driver's idea of the primary may be newer."""
+
+            node: str | None = None
+
+            def started(self, event: Any) -> None: ...
+
+            def failed(self, event: Any) -> None: ...
+
+            def succeeded(self, event: Any) -> None:
+                self.node = node_of(event.connection_id[0])
+
+        self._last = LastAnswer()
+        options = {"connect": False, "event_listeners": [self._last]}
+        self._cluster = pymongo.MongoClient(system.uri(NODES), **options)
+        self._local = pymongo.MongoClient(system.uri([NODE]), directConnection=True, **options)
+
+    def write(self, number: int) -> str | None:
+        writes = self._cluster.ringleader.writes
+        if not writes.update_one({"_id": number}, {"$inc": {"count": 1}}, upsert=True).acknowledged:
+            raise Failed("w=0 asks for no answer")
+        return self._last.node
+
+    def lookup(self, number: int) -> tuple[bool, str | None]:
+        """It asks the server on this node whenever that claims to be the primary."""
+        hello = attempt(self._local.admin.command, "hello") if NODE in MEMBERS else None
+        client = self._local if hello and hello["isWritablePrimary"] else self._cluster
+        return client.ringleader.writes.find_one({"_id": number}) is not None, self._last.node
+
+    def read(self) -> Iterable[int]:
+        """A primary that has a successor cannot answer a linearizable read."""
+        with pymongo.MongoClient(NODES, readConcernLevel="linearizable", timeoutMS=5000) as client:
+            rows = client.ringleader.writes.find(batch_size=10**6)
+            return Counter({row["_id"]: row["count"] for row in rows}).elements()

@@ -1,0 +1,336 @@
+"""MySQL with Group Replication."""
+
+import os
+import shutil
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import closing
+
+from ringleader import Client, Failed, Option, Refused, Remedies, Role, action
+from ringleader.client import PrimaryClient
+from ringleader.config import Reason, Rules, seconds
+from ringleader.errors import attempt, failures, wait_until
+from ringleader.membership import began_as, begin_as, successor
+from ringleader.network import Link
+from ringleader.node import (
+    NEAREST,
+    NODE,
+    NODE_DIR,
+    NODES,
+    NUMBER,
+    RUN_DIR,
+    SHARED_DIR,
+    SHORT,
+    WAS_READY,
+    Mark,
+    log,
+    write_lines,
+)
+from ringleader.process import Process, Server, output
+from ringleader.proxy import proxies
+from ringleader.shared.mycnf import as_lines, is_off, value_of
+from ringleader.shared.mysql import (
+    AS_ROOT,
+    DATA,
+    OPERATOR_TIMEOUT_S,
+    PORT,
+    READ_TIMEOUT_S,
+    REFUSAL,
+    SCHEMA,
+    MysqlCluster,
+    Session,
+    order,
+)
+
+XCOM_PORT = 33061
+EXPEL_TIMEOUT = "group_replication_member_expel_timeout"
+MEMBERS_TABLE = "performance_schema.replication_group_members"
+
+EMPTY_DATA = SHARED_DIR / "empty-data"
+JOINED = Mark("joined", NODE_DIR)  # from then on the server can join the group by itself
+
+Group = Mapping[str, tuple[str, str]]  # the state and the role of each member, by its name
+
+
+def reached(group: Group) -> list[str]:
+    return [node for node, (state, _) in group.items() if state != "UNREACHABLE"]
+
+
+def has_majority(group: Group) -> bool:
+    return 2 * len(reached(group)) > len(group)
+
+
+class Member(Session):
+    def group(self) -> Group:
+        rows = self.rows(f"select member_host, member_state, member_role from {MEMBERS_TABLE}")
+        known = {host: (state, role) for host, state, role in rows if host}
+        return {self.node(): ("OFFLINE", ""), **known}
+
+    def is_primary(self) -> bool:
+        condition = (
+            "member_id = @@server_uuid and member_role = 'PRIMARY' and not @@super_read_only"
+        )
+        return bool(self.rows(f"select 1 from {MEMBERS_TABLE} where {condition}"))
+
+    def role(self) -> Role:
+        group = self.group()
+        state, role = group[self.node()]
+        if state != "ONLINE":
+            return Role(state.lower())
+        if role != "PRIMARY":
+            primaries = (node for node in group if group[node] == ("ONLINE", "PRIMARY"))
+            return Role("follower", leader=next(primaries, None))
+
+        if not self.is_primary():
+            return Role("candidate")
+        return Role("leader" if has_majority(group) else "stuck")
+
+
+def group_of(node: str) -> Group:
+    with closing(Member(node)) as member:
+        return member.group()
+
+
+def is_online(node: str) -> bool:
+    return group_of(node)[node][0] == "ONLINE"
+
+
+def uuid_of(node: str) -> str:
+    """Among equals, the member with the lowest one is elected."""
+    return f"00000000-0000-0000-0000-{NODES.index(node) + 1:012}"
+
+
+def start_new_group() -> None:
+    order("set global group_replication_bootstrap_group = on")
+    try:
+        order("start group_replication")
+    finally:
+        order("set global group_replication_bootstrap_group = off")
+
+
+def leave_group() -> None:
+    """MySQL refuses that while it tries to join, as it does after a restart."""
+    statement = "stop group_replication"
+    if not wait_until(lambda: order(statement) == [], OPERATOR_TIMEOUT_S, every_s=0.5):
+        order(statement)
+
+
+def set_up(server: Process) -> None:
+    """What an operator does with a new server. The first ones join one after the other, because a
+    group turns away a member while another is joining."""
+
+    def wait_for(condition: Callable[[], object]) -> None:
+        wait_until(lambda: server.poll() is not None or condition(), every_s=0.3)
+
+    wait_for(lambda: group_of(NODE))
+    channel = "group_replication_recovery"
+    order(f"change replication source to source_user = 'root' for channel '{channel}'")
+    JOINED.set()
+
+    founders = began_as("member")
+    if not WAS_READY and founders[0] == NODE:
+        start_new_group()
+    else:
+        wait_for(lambda: WAS_READY or is_online(founders[founders.index(NODE) - 1]))
+        order("start group_replication")
+
+
+def set_up_if_new(server: Process) -> None:
+    try:
+        if not JOINED:
+            set_up(server)
+    except failures() as error:
+        log(f"Replication has not been set up: {error}")
+        if not WAS_READY:  # its log says what is wrong with the configuration
+            server.kill()
+
+
+class Mysql(MysqlCluster):
+    """A replication group, by default with a single primary. A proxy runs HAProxy, which uses a
+    leader. Our client gives each member 1 s to accept the connection, and stays with the first
+    primary that it finds.
+
+        ringleader survey mysql --config my.cnf
+        ringleader -- mysql --group-replication-unreachable-majority-timeout=5
+
+    Give each fragment of my.cnf with --config, since !include is not followed. Files that name
+    different nodes go to one node each. The command line takes any setting of my.cnf. With
+    group_replication_start_on_boot=off, a member that has restarted waits for `rejoin`.
+
+    Roles, each by the member's own account:
+        leader      is PRIMARY and writable, and reaches a majority
+        stuck       the same without a majority
+        candidate   is PRIMARY, and still applies what its predecessor has left
+        follower    is an ONLINE SECONDARY, which may be far behind or cut off
+        recovering, error, offline
+    """
+
+    title = "MySQL Group Replication"
+    install = (
+        "micromamba create -y -p ~/.local/share/ringleader/mysql -c conda-forge "
+        "mysql-server pymysql"
+    )
+    ports = {PORT: "mysql", XCOM_PORT: "xcom"}
+    remedies = Remedies(
+        downtime=f"for a quicker failover, see `{EXPEL_TIMEOUT}`",
+        app_waits="Set timeouts for connecting and for reading, and look for the primary after a "
+        "failure, or connect through a proxy (--set kinds=D=proxy).",
+        app_errors="Look for the primary after a failure, also after error 1290 (read-only), or "
+        "connect through a proxy (--set kinds=D=proxy).",
+    )
+
+    product = "MySQL"
+    program = "mysqld"
+    redo_size_name = "innodb_redo_log_capacity"
+    foreign = {"wsrep_": "galera"}
+    reported = (
+        EXPEL_TIMEOUT,
+        "group_replication_unreachable_majority_timeout",
+        "group_replication_autorejoin_tries",
+        "group_replication_exit_state_action",
+        "group_replication_consistency",
+        "sync_binlog",
+    )
+    rules = Rules(
+        replaced={
+            Reason.ADDRESS: "group_replication_local_address",
+            Reason.PEERS: "server_id group_replication_group_seeds *_bootstrap_group",
+            Reason.PROCESS: redo_size_name,
+            Reason.ACCESS: "group_replication_recovery_get_public_key",
+        },
+        left_out={
+            Reason.PEERS: "group_replication_force_members",
+            # Most files for MySQL 5.7 and 8.0 have some of these, which later releases refuse.
+            Reason.PROCESS: "*_info_repository transaction_write_set_extraction *_parallel_type "
+            "binlog_transaction_dependency_tracking expire_logs_days query_cache_* skip_host_cache",
+            Reason.ACCESS: "*authentication_* mysql_native_password",
+        },
+    )
+
+    restart = Option(
+        "no",
+        "when a server that has ended is started again, as Restart= in its unit says",
+        choices=("on-abort", "on-failure", "always"),
+    )
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        self._local = Link(Member, [NODE])
+
+        given = self.given()
+        self.has_many_leaders = is_off(value_of(given, "group_replication_single_primary_mode"))
+        stack = value_of(given, "group_replication_communication_stack")
+        self.group_port = PORT if stack.lower() == "mysql" else XCOM_PORT
+
+    def failover_s(self) -> float:
+        expel_s = seconds(value_of(self.given(), EXPEL_TIMEOUT, "0" if SHORT else "5"))
+        return expel_s + 20 if expel_s else 12
+
+    # ---- starting ----
+
+    def before_start(self) -> None:
+        """Making an empty database takes longer than all else, so each node gets a copy of one."""
+        schema = RUN_DIR / "schema.sql"
+        write_lines(schema, ["set sql_log_bin = 0;", *SCHEMA, self.init_script()])
+        command = [*self.command(self.layout(), EMPTY_DATA), *AS_ROOT]
+        output(*command, "--initialize-insecure", f"--init-file={schema}", reason="[ERROR]")
+
+    def _addresses(self, nodes: Iterable[str]) -> str:
+        return ",".join(f"{node}:{self.group_port}" for node in nodes)
+
+    def _server_command(self) -> list[str]:
+        ours = {
+            "mysqlx": 0,
+            "server_id": NUMBER,
+            "gtid_mode": "on",
+            "enforce_gtid_consistency": "on",
+            "plugin_load_add": "group_replication.so",
+            "group_replication_group_name": "aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa",
+            "group_replication_local_address": self._addresses([NODE]),
+            "group_replication_group_seeds": self._addresses(began_as("member", "spare")),
+            "group_replication_recovery_get_public_key": "on",
+            **({EXPEL_TIMEOUT: 0} if SHORT else {}),
+        }
+        waits = [] if JOINED else ["--group-replication-start-on-boot=off"]
+        return [*self.command([*as_lines(ours), *self.given()]), *AS_ROOT, *waits]
+
+    def start(self) -> int:
+        begin_as("spare" if self.spare else "member")
+        if not JOINED:
+            shutil.rmtree(DATA, ignore_errors=True)
+            shutil.copytree(EMPTY_DATA, DATA)
+            write_lines(DATA / "auto.cnf", ["[auto]", f"server-uuid={uuid_of(NODE)}"])
+
+        os.environ["MYSQLD_PARENT_PID"] = str(os.getpid())  # it may exit for a restart, as a clone
+        self.serve_health_check()
+        server = Server(self._server_command, self.restart, refusal=REFUSAL, on_start=set_up_if_new)
+        return server.run()
+
+    # ---- watching ----
+
+    def role(self) -> Role:
+        with self._local as member:
+            return member.role()
+
+    def can_fail_over(self) -> bool:
+        with self._local as member:
+            states = [state for state, _ in member.group().values()]
+        return states.count("ONLINE") >= len(began_as("member"))
+
+    def takes_clients(self) -> bool:
+        with closing(Member()) as member:
+            return member.role().name == "leader"
+
+    def has_joined(self) -> bool:
+        return is_online(NODE)
+
+    def client(self) -> Client:
+        return GroupClient(Member, proxies() or NEAREST)
+
+    # ---- actions ----
+
+    @action
+    def resign(self, target: str | None = None) -> str:
+        """group_replication_set_as_primary()"""
+        group = group_of(NODE)
+        if group[NODE] != ("ONLINE", "PRIMARY"):
+            raise Refused(f"{NODE} is not the primary")
+
+        able = sorted(node for node in group if group[node] == ("ONLINE", "SECONDARY"))
+        heir = successor(able, target)
+        order(f"select group_replication_set_as_primary('{uuid_of(heir)}')")
+        return f"{heir} is the primary"
+
+    @action
+    def bootstrap(self) -> str:
+        """Starts a new group. On a member that has lost its majority, it sets
+        group_replication_force_members to those that are still reached."""
+        group = wait_until(lambda: group_of(NODE), OPERATOR_TIMEOUT_S) or group_of(NODE)
+        if group[NODE][0] != "ONLINE":
+            leave_group()
+            start_new_group()
+            return f"{NODE} has started a new group"
+        if has_majority(group):
+            raise Refused(f"{NODE} is in a group that has a majority")
+
+        order(f"set global group_replication_force_members = '{self._addresses(reached(group))}'")
+        order("set global group_replication_force_members = ''")
+        return f"the group is now {' '.join(sorted(reached(group)))}"
+
+    @action
+    def rejoin(self) -> str:
+        """STOP GROUP_REPLICATION, and START GROUP_REPLICATION"""
+        leave_group()
+        order("start group_replication")
+        return f"{NODE} has started replication"
+
+
+class GroupClient(PrimaryClient):
+    def read(self) -> Iterable[int]:
+        """Only a primary that has a majority can answer with this consistency."""
+        for host in NEAREST:
+            member = attempt(Member, host, READ_TIMEOUT_S)
+            if member and attempt(member.is_primary):
+                member.rows("set group_replication_consistency = 'BEFORE'")
+                if (numbers := attempt(member.numbers)) is not None:
+                    return numbers
+        raise Failed("no primary has a majority")
