@@ -21,7 +21,7 @@
 struct ended_run {
     const struct trace_header *header;
     const struct summary *summary;
-    const struct summary *store; /* of a service's store; it counts no writes if there is none */
+    const struct summary *store; /* as in struct verdict; it counts no writes if there is none */
     const void *own_state;       /* state.own at end_us; zeroes if it could not begin */
     int64_t end_us;
     int exit;

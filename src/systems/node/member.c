@@ -229,7 +229,10 @@ static void start_job(struct member_process *self, enum member_job which) {
 }
 
 static void copy_error(struct job *job, const char *line, size_t length) {
-    (void)dprintf(STDERR_FILENO, "%.*s\n", (int)length, line);
+    struct text whole = text_local(16384);
+    text_add_n(&whole, line, length);
+    whole.data[whole.length] = '\n';
+    (void)!write(STDERR_FILENO, whole.data, whole.length + 1);
     if (length == 0)
         return;
 
