@@ -358,9 +358,7 @@ static void hand_over(struct scheduler *self, struct job *job) {
     print_output(self, job);
     campaign->take(campaign, &job->run);
 
-    /* What has been refused once would be refused again. */
-    if (!self->has_started &&
-        (++self->failed_starts == FAILED_STARTS_MAX || result->err == ERR_USAGE))
+    if (!self->has_started && ++self->failed_starts == FAILED_STARTS_MAX)
         end_early(self, ENDING_NO_START);
     if (job->is_last)
         end_early(self, ENDING_ERROR);

@@ -228,7 +228,7 @@ enum err system_file_call(const struct system_file *file, const char *verb,
 /* What a verb has printed outside the sandboxes. */
 struct verb_answer {
     const char *lines; /* each after a newline; never freed; NULL: it has failed */
-    int status;        /* as a shell reports it */
+    int status;        /* as a shell reports it; 0 if it has not ended */
     char reason[sizeof(struct err_info)]; /* of a failure */
 };
 
@@ -260,7 +260,7 @@ static enum err await_answer(struct process *process, const char *key, struct ve
     out->status = process_shell_status(process->status);
 
     if (!has_ended) {
-        text_add(&reason, "it does not end");
+        text_addf(&reason, "it has not ended within %s", short_seconds(ANSWER_NS / 1000).data);
     } else if (out->status != 0) {
         process_last_stderr(process, &reason);
     } else if (!process->no_memory) {
@@ -474,7 +474,7 @@ enum err system_file_version(const struct system_file *file, struct programs *pr
 
     const struct head_value title = system_file_value(file, "system"),
                             install = system_file_value(file, "install");
-    if (file->builtin != NULL && !is_python_mistake(answer.reason))
+    if (file->builtin != NULL && answer.status != 0 && !is_python_mistake(answer.reason))
         return err_describe(info, ERR_USAGE, "%s is not installed: %s", title.data, install.data);
 
     return err_describe(info, ERR_USAGE, "%s reports no `version` (%.150s)%s%s", title.data,
