@@ -237,7 +237,12 @@ class PostgresServers(System):
         """The folder gets its name last, so a start that is interrupted begins anew."""
         draft = NODE_DIR / "draft"
         shutil.rmtree(draft, ignore_errors=True)
-        flags = "--no-sync", "--no-locale", "--encoding=UTF8", f"--wal-segsize={self.wal_segment_mb}"
+        flags = (
+            "--no-sync",
+            "--no-locale",
+            "--encoding=UTF8",
+            f"--wal-segsize={self.wal_segment_mb}",
+        )
         output(*unprivileged("initdb"), *flags, "--username=postgres", draft, reason="error")
         write_lines(draft / "pg_hba.conf", HBA_LINES)
 
