@@ -1,7 +1,7 @@
 # The leaderelection package of the Python client for Kubernetes. It calls lead() in a thread, which
 # it never stops, so the service ends when the election does.
 #
-#     micromamba create -y -p ~/.local/share/ringleader/kubernetes -c conda-forge kubernetes-server etcd python
+#     micromamba create -y -p ~/.local/share/ringleader/kubernetes -c conda-forge kubernetes-server etcd python-kubernetes
 #     sudo apt install python3-kubernetes
 #     ringleader survey --store kubernetes --works 'processing batch' -- /usr/bin/python3 kubernetes-election.py
 import itertools

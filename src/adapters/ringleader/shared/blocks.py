@@ -1,0 +1,90 @@
+"""Parses settings in nested braces: HCL 1 as Vault reads it, the format of NATS, and JSON."""
+
+import json
+import re
+from typing import Any
+
+from ringleader.config import ConfigFile
+from ringleader.errors import UsageError
+
+_GAP = re.compile(r"(?:[\s,;]|#.*|//.*|/\*[\s\S]*?\*/)*")
+_STRING = r""""(?:[^"\\]|\\.)*"|'[^']*'"""
+_NAME = re.compile(rf"""{_STRING}|[^\s:=,;{{}}\[\]"']+""")
+_LABEL = re.compile(r'[ \t]*("[^"\n]*"|[\w-]+)(?=\s*\{)')
+_ASSIGNMENT = re.compile(r"\s*[:=]?")
+_SCALAR = re.compile(rf"""{_STRING}|[^\s,;}}\]"'][^\s,;}}\]]*""")
+_HEREDOC = re.compile(r"<<-?(\w+)\n(.*?\n)\s*\1\b", re.DOTALL)
+
+
+class Bare(str):
+    """A value that stood without quotes, such as 8GB, true or $NAME."""
+
+
+class Block(list[tuple[str, Any]]):
+    """Names, which may repeat, with their values: a Block, a list or a str.
+    `name "label" { ... }` is the same as `name { label { ... } }`."""
+
+
+class _Parser:
+    def __init__(self, file: ConfigFile) -> None:
+        self._file = file
+        self._position = 0
+
+    def _error(self, problem: str) -> UsageError:
+        return self._file.error(problem, self._file.text.count("\n", 0, self._position) + 1)
+
+    def _take(self, pattern: re.Pattern[str]) -> re.Match[str] | None:
+        if match := pattern.match(self._file.text, self._position):
+            self._position = match.end()
+        return match
+
+    def _passes(self, sign: str) -> bool:
+        """Takes the sign if it comes next. "" is the end of the file."""
+        self._take(_GAP)
+        is_next = self._file.text[self._position : self._position + 1] == sign
+        self._position += len(sign) * is_next
+        return is_next
+
+    def _word(self, pattern: re.Pattern[str], expected: str) -> str:
+        if not (match := self._take(pattern)):
+            raise self._error(f"expected {expected}")
+        if match[0][0] != '"':
+            return match[0][1:-1] if match[0][0] == "'" else Bare(match[0])
+
+        try:
+            return str(json.loads(match[0], strict=False))
+        except ValueError:
+            raise self._error("this string has an unknown escape") from None
+
+    def _value(self) -> Any:
+        if self._passes("{"):
+            return self._block("}")
+        if self._passes("["):
+            values = []
+            while not self._passes("]"):
+                values.append(self._value())
+            return values
+
+        heredoc = self._take(_HEREDOC)
+        return heredoc[2] if heredoc else self._word(_SCALAR, "a value")
+
+    def _block(self, end: str) -> Block:
+        block = Block()
+        while not self._passes(end):
+            name = self._word(_NAME, "the name of a setting" + (f", or {end}" if end else ""))
+            label = self._take(_LABEL)
+            self._take(_ASSIGNMENT)
+            value = self._value()
+            block.append((name, Block([(label[1].strip('"'), value)]) if label else value))
+        return block
+
+    def whole(self) -> Block:
+        in_braces = self._block("}") if self._passes("{") else []
+        return Block(in_braces + self._block(""))
+
+
+def parse_blocks(file: ConfigFile) -> Block:
+    try:
+        return _Parser(file).whole()
+    except RecursionError:
+        raise file.error("its blocks are nested too deeply") from None

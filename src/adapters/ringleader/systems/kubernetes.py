@@ -1,0 +1,341 @@
+"""Leader election by a Lease of Kubernetes."""
+
+import json
+import os
+import re
+import ssl
+import subprocess
+import warnings
+from collections.abc import Iterable, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from ringleader import Client, Library, Refused, Remedies, Role, System, UsageError
+from ringleader.config import ConfigFile, Reason, Rules, Tree, for_this_node, merged, seconds, yaml
+from ringleader.errors import attempt, wait_until
+from ringleader.node import (
+    ALONE,
+    IP,
+    NODE,
+    NODE_DIR,
+    NODES,
+    PEERS,
+    RUN_DIR,
+    SHARED_DIR,
+    SHORT,
+    WAS_READY,
+    Mark,
+    write_lines,
+)
+from ringleader.options import parse_words
+from ringleader.process import Server, output, require
+from ringleader.shared.etcd import as_flags
+from ringleader.shared.http import ask_http
+
+kubernetes = Library(
+    "kubernetes",
+    errors=("client.ApiException", "client.rest.urllib3.exceptions.HTTPError"),
+    title="Kubernetes Python client",
+)
+
+API_PORT = 6443
+SCHEDULER_PORT = 10259
+TOKEN = "ring"
+KUBECONFIG = SHARED_DIR / "kubeconfig"
+COMPETES = Mark("competes", RUN_DIR)  # both are set while the scheduler does so
+LEADS = Mark("leads", RUN_DIR)
+
+TLS = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+TLS.check_hostname, TLS.verify_mode = False, ssl.CERT_NONE
+
+SHORT_TIMEOUTS = {"leaseDuration": "3s", "renewDeadline": "2s", "retryPeriod": "0.5s"}
+REFUSAL = r'"command failed" err=(.*)|(?:^|\n)Error: (.*)'
+RULES = Rules(
+    replaced={
+        Reason.ADDRESS: "bind-address secure-port",
+        Reason.PATH: "kubeconfig config clientConnection.kubeconfig",
+        Reason.ACCESS: "authorization-always-allow-paths",
+    },
+    left_out={
+        Reason.ADDRESS: "master address port *BindAddress extenders",
+        Reason.CERTIFICATE: "tls-* cert-dir *-ca-file requestheader-*",
+        Reason.ACCESS: "authentication-* authorization-*",
+        Reason.PATH: "*-file write-config-to",
+        Reason.PROCESS: "log* profiles",  # a profile may name plugins of another build
+    },
+)
+
+
+def flag_of(field: str) -> str:
+    """Returns the flag that stands for a field of leaderElection."""
+    name = re.sub("[A-Z]", r"-\g<0>", field).lower()
+    return name if field == "leaderElect" else f"leader-elect-{name}"
+
+
+def scheduler_flags(file: ConfigFile, pod: Tree) -> dict[str, str]:
+    try:
+        container = pod["spec"]["containers"][0]
+        program, *words = map(str, container["command"] + container.get("args", []))
+    except (LookupError, TypeError, ValueError):
+        program = ""
+
+    if not program.endswith("kube-scheduler"):
+        raise file.error("expected a KubeSchedulerConfiguration, or the Pod of kube-scheduler")
+    return {name: value or "true" for name, value in parse_words(words).items()}
+
+
+def ask(path: str) -> Any:
+    return ask_http(
+        NODES[-1], API_PORT, path, headers={"Authorization": f"Bearer {TOKEN}"}, tls=TLS
+    )
+
+
+def write_kubeconfig() -> None:
+    cluster = {"server": f"https://{NODE}:{API_PORT}", "insecure-skip-tls-verify": True}
+    kubeconfig = {
+        "kind": "Config",
+        "apiVersion": "v1",
+        "current-context": "ring",
+        "contexts": [{"name": "ring", "context": {"cluster": "ring", "user": "ring"}}],
+        "users": [{"name": "ring", "user": {"token": TOKEN}}],
+        "clusters": [{"name": "ring", "cluster": cluster}],
+    }
+    write_lines(KUBECONFIG, [json.dumps(kubeconfig)])
+
+
+def run_api_server(overrides: Mapping[str, str]) -> int:
+    write_kubeconfig()
+    output("openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", "key")
+    write_lines(Path("tokens"), [f"{TOKEN},ring,ring,system:masters"])
+
+    # SIGTERM must not reach etcd: the API server needs it for a graceful shutdown.
+    etcd = ["etcd", "--data-dir=etcd", "--logger=zap", "--log-level=error"]
+    subprocess.Popen(etcd, start_new_session=True)
+
+    flags = {
+        "etcd-servers": "http://127.0.0.1:2379",
+        "cert-dir": "certs",
+        "advertise-address": IP,
+        "service-cluster-ip-range": "10.96.0.0/24",
+        "token-auth-file": "tokens",
+        "authorization-mode": "AlwaysAllow",
+        "disable-admission-plugins": "NamespaceLifecycle",
+        "service-account-issuer": "https://ring",
+        "service-account-key-file": "key",
+        "service-account-signing-key-file": "key",
+        "shutdown-watch-termination-grace-period": "1s",
+        **overrides,
+    }
+    return Server(["kube-apiserver", *as_flags(flags)], "always").run()
+
+
+def watch_scheduler(line: str) -> None:
+    if "attempting to acquire leader lease" in line.lower():
+        COMPETES.set()
+    elif "successfully acquired lease" in line.lower():
+        LEADS.set()
+    elif "failed to renew lease" in line.lower():
+        LEADS.clear()
+
+
+def forget_scheduler() -> None:
+    LEADS.clear()
+    COMPETES.clear()
+
+
+class Kubernetes(System):
+    """The last node is the API server with its etcd. On the others, schedulers compete for a Lease.
+    One that has lost it exits, and is started again as kubelet would do.
+
+    A scheduler counts as the leader while its log says that it holds the Lease. The Lease always
+    names one holder, but it does not prevent another scheduler from writing. The term counts how
+    often the holder has changed. Our client stands for the scheduler's work: while its scheduler
+    leads, it creates one ConfigMap for each write.
+
+        ringleader survey kubernetes --config /etc/kubernetes/manifests/kube-scheduler.yaml
+        ringleader -- kubernetes --leader-elect-lease-duration=6s --leader-elect-renew-deadline=4s
+
+    --config takes a KubeSchedulerConfiguration, and the scheduler's Pod, of which only the flags
+    count. The command line takes any flag of kube-scheduler.
+
+    A store is only the API server with its etcd, and takes flags of kube-apiserver, but no file. It
+    allows everything, and takes objects in any namespace, even one that was never created.
+    """
+
+    title = "Kubernetes leases"
+    install = (
+        "micromamba create -y -p ~/.local/share/ringleader/kubernetes -c conda-forge "
+        "kubernetes-server etcd python-kubernetes"
+    )
+    libraries = (kubernetes, yaml)
+    config_names = ("kube-scheduler.yaml", "scheduler-config.yaml")
+    nodes = minimum_nodes = 4
+    store_nodes = "1"
+    overlap_s = 1
+    ports = {API_PORT: "tls"}
+    driver = kubernetes
+    has_outside_client = False
+    remedies = Remedies(
+        split_brain="a lower `--leader-elect-renew-deadline` shortens it, but no setting prevents "
+        "it",
+        downtime="for a quicker failover, see `--leader-elect-lease-duration`",
+        app_waits="Give each request and each watch a timeout in the client.",
+        app_errors="Repeat a failed request, and list the objects again when a watch has expired.",
+    )
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        self.overrides = {name: value or "true" for name, value in self.overrides.items()}
+        self.configuration, self.flags = self._parse_files()
+        self.flags |= self.overrides
+
+        if self._election("leaderElect", "true").lower() == "false":
+            raise UsageError("this scheduler takes part in no election, so it cannot fail over")
+        if SHORT:
+            for field, value in SHORT_TIMEOUTS.items():
+                self.flags[flag_of(field)] = self._election(field, value)
+
+        self._own_role: Role | None = None  # while it leads
+        self._has_served = False
+
+    def _parse_files(self) -> tuple[Tree, Tree]:
+        """Returns this node's KubeSchedulerConfiguration, and the flags of its Pod."""
+        configurations, pods = [], []
+        for file in self.config_files:
+            tree = file.yaml()
+            if tree.get("kind") != "KubeSchedulerConfiguration":
+                pods.append((file, scheduler_flags(file, tree)))
+            elif isinstance(tree.get("leaderElection") or {}, dict):
+                configurations.append(file.kept(tree, RULES))
+            else:
+                raise file.error("expected lines NAME: VALUE under leaderElection")
+
+        for file, flags in pods:
+            if "config" in flags and not configurations:
+                raise file.error("it names a KubeSchedulerConfiguration: give that file, too")
+        kept = [file.kept(flags, RULES) for file, flags in pods]
+        return for_this_node(configurations, {}), for_this_node(kept, {})
+
+    def _election(self, field: str, default: str) -> str:
+        in_file = (self.configuration.get("leaderElection") or {}).get(field, default)
+        return str(self.flags.get(flag_of(field), in_file))
+
+    def version(self) -> str:
+        for program in "kube-apiserver", "etcd", "openssl":
+            require(program)
+        return output("kube-scheduler", "--version").strip().replace(" v", " ")
+
+    def failover_s(self) -> float:
+        retry_s = seconds(self._election("retryPeriod", "2s"))
+        return seconds(self._election("leaseDuration", "15s")) + 2.5 * retry_s
+
+    def variables(self) -> Mapping[str, str]:
+        return {"KUBECONFIG": "{shared}/kubeconfig"}
+
+    # ---- starting ----
+
+    def check_options(self) -> None:
+        if ALONE and self.config_files:
+            raise UsageError("this store is only an API server, which takes flags and no file")
+
+    def _scheduler_command(self) -> list[str]:
+        flags = {
+            "kubeconfig": KUBECONFIG,
+            "bind-address": "127.0.0.1",
+            "authorization-always-allow-paths": "/configz",
+        }
+        if self.configuration:
+            flags["config"] = path = RUN_DIR / "scheduler.json"
+            ours = {"clientConnection": {"kubeconfig": KUBECONFIG}}
+            write_lines(path, [json.dumps(merged(self.configuration, ours), default=str)])
+        return ["kube-scheduler", *as_flags(self.flags | flags)]
+
+    def start(self) -> int:
+        os.chdir(NODE_DIR)
+        if NODES[-1] == NODE:
+            return run_api_server(self.overrides if ALONE else {})
+
+        # A scheduler that comes too early backs off for long.
+        wait_until(lambda: ask("/readyz"), every_s=0.3)
+        return Server(
+            self._scheduler_command(),
+            "always",
+            refusal=REFUSAL,
+            on_line=watch_scheduler,
+            on_exit=forget_scheduler,
+        ).run()
+
+    # ---- watching ----
+
+    def _lease(self) -> tuple[int | None, str]:
+        """Returns its term and its holder, or None and "" if they are not known."""
+        namespace = self._election("resourceNamespace", "kube-system")
+        name = self._election("resourceName", "kube-scheduler")
+        lease = attempt(ask, f"/apis/coordination.k8s.io/v1/namespaces/{namespace}/leases/{name}")
+        if not lease:
+            return None, ""
+
+        spec = lease["spec"]
+        return spec["leaseTransitions"] + 1, spec.get("holderIdentity", "").partition("_")[0]
+
+    def role(self) -> Role | None:
+        if ALONE:
+            ask("/readyz/etcd" if self._has_served else "/readyz")
+            self._has_served = True
+            return Role("leader")
+
+        if LEADS and not self._own_role:  # only once: it must not report the term of its successor
+            term, holder = self._lease()
+            self._own_role = Role("leader", term if holder == NODE else None)
+        if self._own_role:  # without asking, for the API server may take a second to answer
+            self._own_role = self._own_role if LEADS else None
+            return self._own_role or Role("follower")
+
+        term, holder = self._lease()
+        is_store = NODES[-1] == NODE
+        if not (term if is_store else COMPETES):
+            return Role("starting") if WAS_READY else None
+        return Role("store" if is_store else "follower", term, holder if holder in PEERS else None)
+
+    def read_settings(self) -> Mapping[str, object]:
+        if ALONE:
+            return {}
+
+        answer = ask_http("127.0.0.1", SCHEDULER_PORT, "/configz", timeout_s=10, tls=TLS)
+        lower = json.loads(json.dumps(answer).lower())  # the case of names depends on the version
+        election = lower["componentconfig"]["leaderelection"]
+        return {flag_of(field): election[field.lower()] for field in SHORT_TIMEOUTS}
+
+    def given_settings(self) -> Mapping[str, object]:
+        return self.overrides
+
+    def client(self) -> Client:
+        return ConfigMapClient(self.client_timeout_s)
+
+
+class ConfigMapClient(Client):
+    """Each number is the name of a ConfigMap, which cannot be created twice."""
+
+    NAMESPACE = "ringleader"
+
+    def __init__(self, timeout_s: float) -> None:
+        self._timeouts_s = timeout_s, timeout_s  # to connect, and for the answer
+        settings = kubernetes.client.Configuration(f"https://{NODES[-1]}:{API_PORT}")
+        settings.verify_ssl, settings.retries, settings.proxy = False, False, None
+        warnings.filterwarnings("ignore", "Unverified HTTPS request")
+
+        connection = kubernetes.client.ApiClient(settings, "Authorization", f"Bearer {TOKEN}")
+        self._api = kubernetes.client.CoreV1Api(connection)
+
+    def write(self, number: int) -> str:
+        if not ALONE and not LEADS:
+            raise Refused("the scheduler does not lead")
+
+        self._api.create_namespaced_config_map(
+            self.NAMESPACE, {"metadata": {"name": str(number)}}, _request_timeout=self._timeouts_s
+        )
+        return NODE
+
+    def read(self) -> Iterable[int]:
+        found = self._api.list_namespaced_config_map(self.NAMESPACE, _request_timeout=10)
+        return [int(item.metadata.name) for item in found.items]

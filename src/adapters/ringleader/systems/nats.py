@@ -1,0 +1,350 @@
+"""NATS with JetStream."""
+
+import base64
+import itertools
+import json
+import os
+import shutil
+import signal
+import socket
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import closing
+from typing import Any
+from urllib.parse import quote
+
+from ringleader import Client, Failed, Option, Refused, Remedies, Role, System, action
+from ringleader.config import Tree, for_this_node, merged
+from ringleader.errors import attempt, wait_until
+from ringleader.membership import become_spare, began_as, begin_as, end_spare, spare_option
+from ringleader.network import Link
+from ringleader.node import HOME, NODE, NODE_DIR, RUN_DIR, Mark, log, write_lines
+from ringleader.options import typed, with_prefix
+from ringleader.process import Server, output, server_pid
+from ringleader.shared.blocks import Bare
+from ringleader.shared.http import ask_http
+from ringleader.shared.nats_config import Logins, parse_files, rendered_lines
+
+PORT = 4222
+ROUTE_PORT = 6222
+MONITOR_PORT = 8222
+
+STREAM = "writes"
+SUBJECT = "ringleader.writes"
+GET_MESSAGE = f"$JS.API.STREAM.MSG.GET.{STREAM}"
+NO_SUCH_MESSAGE = 10037
+STEP_DOWNS_MAX = 20
+READ_BATCH = 200
+HAS_STREAM = Mark("has-stream")
+REFUSAL = r"nats-server: (?:\S+:\d+:\d+: )?(.*)|\[FTL\] (.*)"
+
+
+class Session:
+    """A connection for requests. Debian has no driver for Python."""
+
+    def __init__(self, host: str, login: Mapping[str, str], timeout_s: float) -> None:
+        with socket.create_connection((host, PORT), timeout_s) as connection:
+            self._stream = connection.makefile("rwb")
+
+        inbox = f"_INBOX.{os.urandom(8).hex()}"
+        self._inboxes = (f"{inbox}.{count}" for count in itertools.count())
+        self._send(f"CONNECT {json.dumps({'verbose': False, **login})}", f"SUB {inbox}.* 1")
+
+    def close(self) -> None:
+        self._stream.close()
+
+    def _send(self, *lines: str) -> None:
+        self._stream.write("".join(f"{line}\r\n" for line in lines).encode())
+
+    def _next_message(self) -> tuple[str, Tree]:
+        while True:
+            self._stream.flush()
+            line = self._stream.readline().decode(errors="replace")
+            if line.startswith("-ERR") or not line.endswith("\n"):
+                raise Failed(line or "the server has closed the connection")
+            if line.startswith("PING"):
+                self._send("PONG")
+            if line.startswith("MSG"):
+                _, inbox, *_, size = line.split()
+                try:
+                    return inbox, json.loads(self._stream.read(int(size) + 2))
+                except ValueError:
+                    raise Failed("an answer is cut off") from None
+
+    def ask_all(self, subject: str, bodies: Iterable[object]) -> list[Tree]:
+        """Sends a request for each body at once. Any error fails, but that of a missing message."""
+        awaited = set()
+        for body, inbox in zip(map(json.dumps, bodies), self._inboxes, strict=False):
+            self._send(f"PUB {subject} {inbox} {len(body)}", body)
+            awaited.add(inbox)
+
+        answers = []
+        while awaited:
+            inbox, answer = self._next_message()
+            if inbox not in awaited:
+                raise Failed("two servers answer as the leader")
+            if "error" in answer and answer["error"].get("err_code") != NO_SUCH_MESSAGE:
+                raise Failed(answer["error"].get("description"))
+            awaited.remove(inbox)
+            answers.append(answer)
+        return answers
+
+    def ask(self, subject: str, body: object) -> Tree:
+        return self.ask_all(subject, [body])[0]
+
+
+def nested(path: str, value: object) -> Tree:
+    name, _, rest = path.partition(".")
+    return {name: nested(rest, value) if rest else value}
+
+
+def jetstream_report() -> Any:
+    return ask_http(NODE, MONITOR_PORT, "/jsz?accounts=1&streams=1&config=1", timeout_s=2)
+
+
+def meta_leader() -> str | None:
+    return jetstream_report().get("meta_cluster", {}).get("leader") or None
+
+
+def role_under(leader: str | None) -> Role:
+    return Role("leader") if leader == NODE else Role("follower", leader=leader)
+
+
+class Nats(System):
+    """JetStream with one stream, `writes`, on up to five servers. Its election timeout is fixed.
+
+    The leader is that of the stream, as /jsz names it; the meta group often has another. A leader
+    that is cut off claims to lead for many seconds more, but acknowledges no write. Each of our
+    clients publishes through the server on its own node, and waits for the stream's answer. The one
+    outside stays with a server until a request fails.
+
+        ringleader survey nats --config nats-server.conf
+        ringleader -- nats ping_interval=2s jetstream.max_file_store=1G stream.num_replicas=2
+
+    --config takes one file for all nodes or one for each, and the files that they include. A file
+    that says nothing of JetStream gets it. Where there are users, our clients get their own, and an
+    application gets the first whose password is not hashed. The command line takes any setting of
+    that file, and after `stream.` those of the stream.
+
+    Roles: leader, follower, observer (it has no replica of the stream), exited, and spare.
+    """
+
+    title = "NATS JetStream"
+    install = "sudo apt install nats-server python3"
+    config_names = ("nats-server.conf",)
+    has_short_timeouts = False
+    ports = {PORT: "nats", ROUTE_PORT: "nats"}
+    server_pattern = "nats-server --config"
+    driver = "our own NATS client"
+    has_lookup = True
+    remedies = Remedies(
+        lost_writes="see the stream's `num_replicas` and `storage`",
+        app_waits="Shorten the client's ping interval, by which it notices a dead server. It is "
+        "usually two minutes.",
+        app_errors="Shorten the client's ping interval, let it reconnect without a limit, and "
+        "publish again with the same Nats-Msg-Id after a timeout.",
+    )
+
+    leader = Option("stream", "the group whose roles are shown", choices=("meta",))
+    spare = spare_option()
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        self.stream_overrides = with_prefix(self.overrides, "stream.")
+        overrides = (
+            nested(name, Bare(value or "true"))
+            for name, value in self.overrides.items()
+            if not name.startswith("stream.")
+        )
+        theirs = for_this_node(parse_files(self.config_files), {})
+        self.logins = Logins(theirs)
+        self.configuration = merged({"cluster": {"name": "ringleader"}}, theirs, *overrides)
+        self._told: set[str] = set()
+
+    def version(self) -> str:
+        return "NATS " + output("nats-server", "-v").split()[-1].lstrip("v")
+
+    def variables(self) -> Mapping[str, str]:
+        names = {"user": "NATS_USER", "pass": "NATS_PASSWORD", "auth_token": "NATS_TOKEN"}
+        login = {names[field]: str(value) for field, value in self.logins.application.items()}
+        user = ":".join(quote(os.fsencode(value), safe="") for value in login.values())
+        return {
+            "NATS_URL": f"nats://{user and user + '@'}{{host}}:{PORT}",
+            "NATS_SERVERS": f"{{hosts:{PORT}}}",
+            **login,
+        }
+
+    def start(self) -> int:
+        os.chdir(NODE_DIR)
+        begin_as("spare" if self.spare else "member")
+        routes = [f"nats://{peer}:{ROUTE_PORT}" for peer in began_as("member") if peer != NODE]
+        ours = {
+            "server_name": NODE,
+            "http_port": MONITOR_PORT,
+            "jetstream": {"store_dir": "."},
+            "cluster": {"port": ROUTE_PORT, "routes": routes},
+        }
+
+        path = RUN_DIR / "nats-server.conf"
+        write_lines(path, rendered_lines(merged(self.configuration, ours)))
+        return Server(["nats-server", "--config", path], refusal=REFUSAL).run()
+
+    # ---- watching ----
+
+    def tell_stream(self, verb: str, timeout_s: float = 5, **body: object) -> Tree:
+        with closing(Session(NODE, self.logins.client, timeout_s)) as session:
+            return session.ask(f"$JS.API.STREAM.{verb}.{STREAM}", body)
+
+    def tell_system(self, verb: str, **body: object) -> Tree:
+        if not self.logins.operator:
+            raise Refused("this needs a system account, and the configuration has none")
+        with closing(Session(NODE, self.logins.operator, timeout_s=5)) as session:
+            return session.ask(f"$JS.API.{verb}", body)
+
+    def _create_stream(self) -> None:
+        settings: Tree = {"num_replicas": min(len(began_as("member")), 5)}
+        settings |= {name: typed(value) for name, value in self.stream_overrides.items()}
+        settings |= {"name": STREAM, "subjects": [f"{SUBJECT}.*"]}
+        try:
+            self.tell_stream("CREATE", timeout_s=1, **settings)
+            HAS_STREAM.set()
+        except Failed as error:
+            if str(error) not in self._told:
+                self._told.add(str(error))
+                log(f"client: the stream is not created: {error}")
+
+    def can_fail_over(self) -> bool:
+        if not HAS_STREAM and meta_leader() == NODE:
+            self._create_stream()
+        return bool(HAS_STREAM) and self._stream_role() != Role("follower")
+
+    def _stream_role(self) -> Role:
+        accounts = jetstream_report().get("account_details", [])
+        streams = (stream for account in accounts for stream in account.get("stream_detail", []))
+        if own := next((stream for stream in streams if stream["name"] == STREAM), None):
+            # After a restart, each server names itself until the stream has its replicas again.
+            group = own.get("cluster", {})
+            is_whole = "replicas" in group or own["config"]["num_replicas"] == 1
+            return role_under(group.get("leader") if is_whole else None)
+
+        group = self.tell_stream("INFO", timeout_s=1).get("cluster", {})
+        holders = [group.get("leader"), *(one["name"] for one in group.get("replicas", []))]
+        return Role("follower") if NODE in holders else Role("observer", leader=holders[0])
+
+    def role(self) -> Role:
+        return role_under(meta_leader()) if self.leader == "meta" else self._stream_role()
+
+    def read_settings(self) -> Mapping[str, object]:
+        server = ask_http(NODE, MONITOR_PORT, "/varz", timeout_s=5)
+        for name in "ping_interval", "write_deadline":
+            server[name] = f"{server[name] / 1e9:g}s"
+        if sync_ns := server["jetstream"]["config"].get("sync_interval"):
+            is_always = server["jetstream"]["config"].get("sync_always")
+            server["jetstream.sync_interval"] = "always" if is_always else f"{sync_ns / 1e9:g}s"
+
+        stream = self.tell_stream("INFO")["config"]
+        known = server | {f"stream.{name}": value for name, value in stream.items()}
+        usual = "ping_interval ping_max jetstream.sync_interval stream.num_replicas stream.storage"
+        return {name: known[name] for name in (*usual.split(), *self.overrides) if name in known}
+
+    def given_settings(self) -> Mapping[str, object]:
+        return self.overrides
+
+    def client(self) -> Client:
+        return StreamClient(self.logins.client, self.client_timeout_s)
+
+    # ---- actions ----
+
+    def _step_down(self) -> None:
+        if self.leader == "meta":
+            self.tell_system("META.LEADER.STEPDOWN")
+        else:
+            self.tell_stream("LEADER.STEPDOWN")
+
+    def _next_leader(self, old: str) -> str:
+        """Waits for another, and returns the old one if none comes."""
+
+        def other() -> str | None:
+            role = self.role()
+            leader = NODE if role.name == "leader" else role.leader
+            return None if leader == old else leader
+
+        return wait_until(other, timeout_s=10, every_s=0.3) or old
+
+    @action
+    def resign(self, target: str | None = None) -> str:
+        """`nats stream cluster step-down`, or that of the meta group. Not every version can be told
+        a successor, so it is repeated until the target leads."""
+        if self.role().name != "leader":
+            raise Refused(f"{NODE} is not the leader")
+        self._step_down()
+        if not target:
+            return f"{NODE} has stepped down"
+
+        leader = NODE
+        for _ in range(STEP_DOWNS_MAX):
+            if (leader := self._next_leader(leader)) == target:
+                return f"{target} leads"
+            attempt(self._step_down)
+        raise Failed(f"{target} does not lead after {STEP_DOWNS_MAX} step-downs")
+
+    @action
+    def lame_duck(self) -> str:
+        """`nats-server --signal ldm`: this server sends its clients away, and exits."""
+        os.kill(server_pid(), signal.SIGUSR2)
+        return f"{NODE} is in lame duck mode"
+
+    @action
+    def evict(self, target: str) -> str:
+        """`nats stream cluster peer-remove`: another server takes the target's replica."""
+        self.tell_stream("PEER.REMOVE", peer=target)
+        return f"{target} was removed from the stream"
+
+    @action
+    def join(self) -> str:
+        """Starts this spare, which has no replica at first."""
+        end_spare()
+        return f"{NODE} starts"
+
+    @action
+    def remove(self, target: str) -> str:
+        """`nats server cluster peer-remove`"""
+        self.tell_system("SERVER.REMOVE", peer=target)
+        return f"{target} is being removed from the meta group"
+
+    @action
+    def leave(self) -> str:
+        """Removes this server, stops it and deletes its data. It is a spare then."""
+        done = self.remove(NODE)
+        wait_until(lambda: jetstream_report().get("disabled"), timeout_s=5)
+        become_spare()
+        shutil.rmtree(NODE_DIR / "jetstream", ignore_errors=True)
+        return done
+
+
+class StreamClient(Client):
+    """Each number has a subject of its own, by which it is looked up."""
+
+    def __init__(self, login: Mapping[str, str], timeout_s: float) -> None:
+        self._server = Link(lambda host: Session(host, login, timeout_s), HOME)
+        self._patient_server = Link(lambda host: Session(host, login, 3 * timeout_s), HOME)
+
+    def write(self, number: int) -> None:
+        with self._server as session:
+            session.ask(f"{SUBJECT}.{number}", number)
+
+    def lookup(self, number: int) -> tuple[bool, None]:
+        with self._server as session:
+            answer = session.ask(GET_MESSAGE, {"last_by_subj": f"{SUBJECT}.{number}"})
+        return "message" in answer, None
+
+    def read(self) -> Iterable[int]:
+        """It asks the leader for each message. A consumer may be served by a replica that lags."""
+        answers = []
+        with self._patient_server as session:
+            end = session.ask(f"{SUBJECT}.end", "end")["seq"]  # all acknowledged writes precede it
+            for first in range(1, end, READ_BATCH):
+                batch = range(first, min(first + READ_BATCH, end))
+                answers += session.ask_all(GET_MESSAGE, ({"seq": seq} for seq in batch))
+
+        texts = (base64.b64decode(one.get("message", {}).get("data", "")) for one in answers)
+        return [int(text) for text in texts if text.isdigit()]

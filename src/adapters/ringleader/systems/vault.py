@@ -1,0 +1,538 @@
+"""Vault, on its own Raft or on Consul or etcd."""
+
+import json
+import math
+import os
+import shutil
+import signal
+import subprocess
+import time
+from collections.abc import Iterable, Mapping, Sequence
+from threading import Thread
+from typing import Any
+
+from ringleader import Client, Failed, Option, Refused, Remedies, Role, System, UsageError, action
+from ringleader.client import PrimaryClient
+from ringleader.config import ConfigFile, Reason, Rules, Tree, for_this_node, merged, seconds
+from ringleader.errors import attempt, wait_until
+from ringleader.membership import become_spare, began_as, begin_as, end_spare, spare_option
+from ringleader.network import listens
+from ringleader.node import (
+    IP,
+    KIND,
+    MEMBERS,
+    NEAREST,
+    NODE,
+    NODE_DIR,
+    RUN_DIR,
+    SHARED_DIR,
+    SHORT,
+    WAS_READY,
+    log,
+    write_lines,
+)
+from ringleader.options import typed, with_prefix
+from ringleader.process import RESTART_RULES, Process, Server, output, start_again, stop_server
+from ringleader.proxy import Proxy, http_check, proxies
+from ringleader.shared import etcd
+from ringleader.shared.blocks import Bare, Block, parse_blocks
+from ringleader.shared.http import HttpError, ask_http
+
+PORT = 8200
+CLUSTER_PORT = 8201
+STORAGE_PORTS = {"consul": 8500, "etcd": etcd.CLIENT_PORT}
+STORAGE_INSTALLS = {
+    "consul": "micromamba install -y -p ~/.local/share/ringleader/vault -c conda-forge consul",
+    "etcd": "sudo apt install etcd-server",
+}
+
+CONFIGURATION = RUN_DIR / "vault.json"
+SECRETS = SHARED_DIR / "secrets"  # the unseal key and the root token
+SNAPSHOT = SHARED_DIR / "snapshot"
+APPLICATION_TOKEN = "ringleader"
+
+SHORT_RAFT = {
+    "performance_multiplier": 1,
+    "autopilot_update_interval": "1s",
+    "autopilot_reconcile_interval": "1s",
+}
+SHORT_AUTOPILOT = {"server_stabilization_time": "1s"}  # until a new node may vote
+STORAGE_TIMEOUTS = (*SHORT_RAFT, "session_ttl", "lock_wait_time", "lock_timeout")
+REFUSAL = r"(?m)^([Ee]rror .*?)(?: from /run/vault.json)?(?::\s+(.*(?:\n\t.*)*))?$"
+RULES = Rules(
+    replaced={
+        Reason.ADDRESS: "api_addr cluster_addr listener.tcp.*address storage.*.address *.node_id",
+        Reason.PEERS: "storage.raft.retry_join",
+        Reason.PATH: "storage.raft.path",
+        Reason.CERTIFICATE: "listener.tcp.tls_disable",
+        Reason.PROCESS: "disable_mlock",
+    },
+    left_out={
+        Reason.ADDRESS: "storage.*_addr storage.*.service_address storage.*.discovery_srv* "
+        "service_registration reporting cloud telemetry.*_addr* telemetry.circonus* "
+        "telemetry.stackdriver*",
+        Reason.PATH: "listener.unix plugin_directory plugin_tmpdir license_path",
+        Reason.CERTIFICATE: "*.tls_* storage.*.scheme seal hsm kms_library entropy",
+        Reason.PROCESS: "pid_file log_file log_rotate_* log_format log_level plugin_file_*",
+        Reason.ACCESS: "*.proxy_protocol_* *.x_forwarded_for_* *.redact_addresses "
+        "*.chroot_namespace storage.*.token storage.*.username storage.*.password",
+    },
+    secrets="*.pin",
+)
+
+
+def as_tree(value: Any) -> Any:
+    """Merges stanzas of the same name, which JSON may also have in a list."""
+    if isinstance(value, Block):
+        return merged(*({name: as_tree(one)} for name, one in value))
+    if not isinstance(value, list):
+        return typed(value) if isinstance(value, Bare) else value
+
+    values = [as_tree(one) for one in value]
+    return merged(*values) if values and all(isinstance(one, dict) for one in values) else values
+
+
+def kept_settings(file: ConfigFile) -> Tree:
+    tree = as_tree(parse_blocks(file))
+    if "backend" in tree:  # its older name
+        tree["storage"] = tree.pop("backend")
+    if tree.keys() & {"ha_storage", "ha_backend"}:
+        raise file.error("ha_storage cannot be run here, only the storage raft, consul or etcd")
+
+    storages = tree.get("storage", {})
+    if not isinstance(storages, dict) or not all(
+        isinstance(one, dict) for one in storages.values()
+    ):
+        raise file.error('expected storage "TYPE" { ... }')
+    for kind, parameters in storages.items():
+        if kind != "raft" and kind not in STORAGE_PORTS:
+            raise file.error(f"a cluster here needs the storage raft, consul or etcd, not {kind}")
+        if kind == "etcd" and str(parameters.get("ha_enabled")).lower() not in ("true", "1"):
+            raise file.error("without ha_enabled, Vault has no failover on etcd")
+    return file.kept(tree, RULES)
+
+
+def url_of(host: str) -> str:
+    return f"http://{host}:{PORT}"
+
+
+class Api:
+    """That of one Vault, or of a proxy."""
+
+    def __init__(self, host: str = NODE, timeout_s: float = 1) -> None:
+        self.host = host
+        self._timeout_s = timeout_s
+
+    def ask(self, path: str, body: object = None, method: str = "") -> Any:
+        """A standby must not forward a request, so that it is known which node has answered."""
+        headers = {
+            "X-Vault-Token": (attempt(SECRETS.read_text) or "-").split()[-1],
+            "X-Vault-Request": "true",
+            "X-Vault-No-Request-Forwarding": "true",
+        }
+        path = f"/v1/{path}"
+        return ask_http(
+            self.host, PORT, path, body, method=method, headers=headers, timeout_s=self._timeout_s
+        )
+
+    def health(self) -> Any:
+        try:
+            return self.ask("sys/health")
+        except HttpError as error:  # only the active node answers with 200
+            if "sealed" not in error.answer:
+                raise
+            return error.answer
+
+    def is_primary(self) -> bool:
+        health = self.health()
+        return not health["sealed"] and not health["standby"]
+
+    def node(self) -> str | None:
+        """A proxy may send each request to another node."""
+        return self.host if self.host in MEMBERS else None
+
+    def put(self, number: int) -> None:
+        self.ask(f"writes/{number}", {"written": True})
+
+    def has(self, number: int) -> bool:
+        try:
+            return bool(self.ask(f"writes/{number}"))
+        except HttpError as error:
+            if error.status != 404 or error.answer != {"errors": []}:
+                raise
+            return False
+
+    def numbers(self) -> Iterable[int]:
+        return map(int, Api(self.host, timeout_s=10).ask("writes/", method="LIST")["data"]["keys"])
+
+    def voters(self) -> list[str]:
+        servers = self.ask("sys/storage/raft/configuration")["data"]["config"]["servers"]
+        return [server["node_id"] for server in servers if server["voter"]]
+
+    def _give_key(self) -> object:
+        key = SECRETS.read_text().split()[0]
+        has_cluster = self.ask("sys/seal-status")["initialized"]
+        return has_cluster and Api(self.host, timeout_s=30).ask("sys/unseal", {"key": key})
+
+    def unseal(self, timeout_s: float = math.inf) -> None:
+        """A new node must have found the cluster first, and stays sealed until it has joined. It
+        must not get the key again meanwhile: it would be unsealed twice, and then not notice when
+        it loses the leadership."""
+        has_key = wait_until(self._give_key, timeout_s, every_s=0.3)
+        if not has_key or not wait_until(lambda: not self.health()["sealed"], timeout_s):
+            raise Failed(f"{self.host} is still sealed")
+
+
+def active() -> Api:
+    """Returns the active node, to which a standby would forward an operator's request."""
+    for host in NEAREST:
+        if attempt(Api(host).is_primary):
+            return Api(host, timeout_s=60)
+    raise Refused(f"{NODE} reaches no active node")
+
+
+def storage_servers() -> list[str]:
+    return began_as("witness") or began_as("member")
+
+
+def storage_command(storage: str) -> list[str]:
+    servers = storage_servers()
+    if storage == "etcd":
+        return ["etcd", "--data-dir=etcd", *etcd.as_flags(etcd.member_settings(servers))]
+
+    return [
+        *("consul", "agent", "-data-dir=consul", f"-node={NODE}", f"-bind={IP}", "-client=0.0.0.0"),
+        *("-hcl=disable_update_check = true", "-retry-interval=1s"),
+        *(["-hcl=performance { raft_multiplier = 1 }"] if SHORT else []),
+        *(["-server", f"-bootstrap-expect={len(servers)}"] if NODE in servers else []),
+        *(f"-retry-join={server}" for server in servers if server != NODE),
+    ]
+
+
+def keep_storage_running(storage: str) -> None:
+    """Beside a member. SIGTERM must not reach it, because Vault needs it to release its lock."""
+    while True:
+        status = subprocess.call(storage_command(storage), start_new_session=True)
+        log(f"{storage} has exited with {status}, and starts again.")
+        time.sleep(1)
+
+
+def storage_answers(storage: str) -> bool:
+    if storage == "consul":
+        return bool(ask_http(NODE, STORAGE_PORTS[storage], "/v1/status/leader") != '""')
+    return all(listens(node, STORAGE_PORTS[storage]) for node in storage_servers())
+
+
+def storage_addresses(storage: str) -> Tree:
+    if storage == "raft":
+        peers = [{"leader_api_addr": url_of(peer)} for peer in MEMBERS if peer != NODE]
+        return {"path": str(NODE_DIR), "node_id": NODE, "retry_join": peers}
+
+    hosts = ["127.0.0.1"] if storage == "consul" else storage_servers()
+    return {"address": ",".join(f"http://{host}:{STORAGE_PORTS[storage]}" for host in hosts)}
+
+
+class Vault(System):
+    """Vault, by default on its own Raft. It has one Shamir key, also in place of a stanza `seal`.
+
+    A node counts as the leader if sys/health says that it is active. The others are not asked,
+    because they name a dead leader until the next one is elected. Our client puts secrets into a kv
+    engine, and stays with the first active node that it finds. A proxy runs HAProxy, which checks
+    sys/health. An application gets a root token, and a kv engine of version 2 at secret/.
+
+        ringleader survey vault --config vault.hcl
+        ringleader -- vault unseal=manual performance_multiplier=2 autopilot.min_quorum=3
+
+    --config takes HCL or JSON. A file with the stanza `storage` is for all nodes, or there is one
+    for each, and other files are added to it. Several listeners become one. The storage may also be
+    consul or etcd, whose servers run on the witnesses, or without any beside each member.
+
+    The command line takes the parameters of the storage, and after `listener.`, `server.` and
+    `autopilot.` those of the listener, of the top level, and of `autopilot set-config`.
+
+    Roles: leader, follower, sealed, removed, exited, spare and the kinds. On a busy machine, a new
+    node of Vault 2.0.1 has taken itself for `removed` while it was catching up.
+    """
+
+    title = "Vault with integrated storage"
+    install = "micromamba create -y -p ~/.local/share/ringleader/vault -c conda-forge vault python"
+    config_names = ("vault.hcl",)
+    kinds = ("witness",)
+    proxy = Proxy(PORT, http_check("/v1/sys/health"), mode="http")
+    ports = {PORT: "http", CLUSTER_PORT: "tls", 8300: "consul", 8301: "gossip"} | {
+        etcd.CLIENT_PORT: "grpc",
+        etcd.PEER_PORT: "etcd",
+    }
+    server_pattern = f"-config={CONFIGURATION}"
+    driver = "Python's http.client"
+    has_lookup = True
+    remedies = Remedies(
+        downtime="for a quicker failover, see `performance_multiplier`, or the storage's "
+        "`session_ttl` or `lock_timeout`",
+        app_waits="Set a timeout for each request, and connect through a proxy that checks "
+        "sys/health (--set kinds=D=proxy).",
+        app_errors="VAULT_ADDR names one node. Connect through a proxy that checks sys/health "
+        "(--set kinds=D=proxy), and repeat failed requests.",
+    )
+
+    unsealing = Option(
+        "auto",
+        "a node that restarts is given the key at once, or stays sealed until `unseal`",
+        choices=("manual",),
+        name="unseal",
+    )
+    restart = Option(
+        "no", "as systemd's Restart=", choices=[rule for rule in RESTART_RULES if rule != "no"]
+    )
+    spare = spare_option()
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        trees = [kept_settings(file) for file in self.config_files]
+        storages = {kind for tree in trees for kind in tree.get("storage", {})}
+        if trees and len(storages) != 1:
+            raise UsageError("expected the files of a Vault server, with one type of `storage`")
+
+        self.storage: str = min(storages, default="raft")
+        self.has_raft = self.storage == "raft"
+        if not self.has_raft:
+            self.title = f"Vault on {self.storage}"
+
+        own = for_this_node([tree for tree in trees if tree.get("storage")], {})
+        self.theirs = merged(own, *(tree for tree in trees if not tree.get("storage")))
+        is_short = SHORT and self.has_raft
+        self.parameters = merged(
+            SHORT_RAFT if is_short else {},
+            self.theirs.pop("storage", {}).get(self.storage, {}),
+            {name: value for name, value in self.overrides.items() if "." not in name},
+        )
+        self.autopilot = merged(
+            SHORT_AUTOPILOT if is_short else {}, with_prefix(self.overrides, "autopilot.")
+        )
+        self._unsealer = Thread()
+
+    def version(self) -> str:
+        return "Vault " + output("vault", "version").split()[1].strip("v,")
+
+    def failover_s(self) -> float:
+        if (
+            self.storage == "consul"
+        ):  # a session lasts up to twice its time; then comes a lock delay
+            return 2 * seconds(self.parameters.get("session_ttl", 15)) + 15
+        if self.storage == "etcd":
+            return seconds(self.parameters.get("lock_timeout", 15)) + 5
+        return 3.5 * (seconds(self.parameters.get("performance_multiplier")) or 5) + 2.5
+
+    def variables(self) -> Mapping[str, str]:
+        return {"VAULT_ADDR": url_of("{host}"), "VAULT_TOKEN": APPLICATION_TOKEN}
+
+    # ---- starting ----
+
+    def check_options(self) -> None:
+        for name in self.overrides:
+            if name.rpartition(".")[0] not in ("", "autopilot", "server", "listener"):
+                raise UsageError(
+                    f"invalid option {name}: expected autopilot., server. or listener."
+                )
+
+        if self.has_raft and KIND == "witness":
+            raise UsageError("a witness runs Consul or etcd: give a file with that storage")
+        if not self.has_raft and self.autopilot:
+            raise UsageError(f"there is no autopilot on {self.storage}")
+        if not self.has_raft and not shutil.which(self.storage):
+            raise UsageError(f"{self.storage} is not installed: {STORAGE_INSTALLS[self.storage]}")
+
+    def _write_configuration(self) -> None:
+        parameters = {
+            name: value if isinstance(value, str) else json.dumps(value)
+            for name, value in self.parameters.items()
+        }
+        listener = {"address": f"0.0.0.0:{PORT}", "tls_disable": True}
+        ours = {
+            "storage": {self.storage: parameters | storage_addresses(self.storage)},
+            "listener": {"tcp": with_prefix(self.overrides, "listener.") | listener},
+            "api_addr": url_of(NODE),
+            "cluster_addr": f"https://{NODE}:{CLUSTER_PORT}",
+            "disable_mlock": True,
+        }
+        settings = merged(self.theirs, with_prefix(self.overrides, "server."), ours)
+        write_lines(CONFIGURATION, [json.dumps(settings)])
+
+    def _unseal_again(self, _: Process) -> None:
+        if self.unsealing == "auto" and WAS_READY and not self._unsealer.is_alive():
+            self._unsealer = Thread(target=Api(timeout_s=2).unseal, daemon=True)
+            self._unsealer.start()
+
+    def start(self) -> int:
+        os.chdir(NODE_DIR)
+        os.environ["HOME"] = str(RUN_DIR)
+        begin_as("spare" if self.spare else KIND)
+        if KIND == "witness":
+            return Server(storage_command(self.storage), "always", stop_signal=signal.SIGINT).run()
+
+        if not self.has_raft:
+            if self.storage == "consul" or NODE in storage_servers():
+                Thread(target=keep_storage_running, args=[self.storage], daemon=True).start()
+            wait_until(lambda: WAS_READY or storage_answers(self.storage))
+
+        self._write_configuration()
+        command = ["vault", "server", self.server_pattern]
+        return Server(command, self.restart, refusal=REFUSAL, on_start=self._unseal_again).run()
+
+    def after_start(self) -> None:
+        """It ends when all nodes vote. Until then the cluster would not survive the loss of A."""
+        founders = began_as("member")
+        first = Api(founders[0], timeout_s=60)
+        wait_until(first.health)
+        made = first.ask("sys/init", {"secret_shares": 1, "secret_threshold": 1})
+        write_lines(SECRETS, [made["keys"][0], made["root_token"]])
+        first.unseal()
+        wait_until(first.is_primary)
+
+        first.ask("auth/token/create", {"id": APPLICATION_TOKEN})
+        first.ask("sys/mounts/secret", {"type": "kv-v2"})
+        first.ask("sys/mounts/writes", {"type": "kv"})
+        if self.autopilot:
+            first.ask("sys/storage/raft/autopilot/configuration", self.autopilot)
+
+        for peer in founders[1:]:
+            Api(peer).unseal()
+        if self.has_raft:
+            wait_until(lambda: len(first.voters()) == len(founders), every_s=0.3)
+
+    # ---- watching ----
+
+    def role(self) -> Role | None:
+        if KIND == "witness":
+            return Role("witness") if listens(NODE, STORAGE_PORTS[self.storage]) else None
+
+        health = Api().health()
+        if health.get("removed_from_cluster"):
+            return Role("removed")
+        if health["sealed"]:
+            return Role("sealed")
+        if not health["standby"]:
+            return Role("leader")
+
+        address = (attempt(Api().ask, "sys/leader") or {}).get("leader_address")
+        named = (node for node in MEMBERS if node != NODE and url_of(node) == address)
+        return Role("follower", leader=next(named, None))
+
+    def read_settings(self) -> Mapping[str, object]:
+        api = Api(timeout_s=10)
+        server = api.ask("sys/config/state/sanitized")["data"]
+        known = {f"server.{name}": value for name, value in server.items()}
+        known |= {"storage": server["storage"]["type"], **server["storage"].get("raft", {})}
+        if self.has_raft:
+            autopilot = api.ask("sys/storage/raft/autopilot/configuration")["data"]
+            known |= {f"autopilot.{name}": value for name, value in autopilot.items()}
+
+        names = "storage", "autopilot.server_stabilization_time", *self.given_settings()
+        return {name: known[name] for name in names if name in known}
+
+    def given_settings(self) -> Mapping[str, object]:
+        given = {name: value for name, value in self.parameters.items() if name in STORAGE_TIMEOUTS}
+        return {"unseal": self.unsealing, **given, **self.overrides}
+
+    def client(self) -> Client:
+        return PrimaryClient(lambda host: Api(host, self.client_timeout_s), proxies() or NEAREST)
+
+    # ---- actions ----
+
+    def _require_raft(self) -> None:
+        if not self.has_raft:
+            raise Refused(f"there is no Raft on {self.storage}")
+
+    @action
+    def resign(self) -> str:
+        """`operator step-down`"""
+        api = Api(timeout_s=10)
+        if not api.is_primary():
+            raise Refused(f"{NODE} is not the active node")
+        api.ask("sys/step-down", method="POST")
+        return f"{NODE} steps down"
+
+    @action
+    def seal(self) -> str:
+        """`operator seal`, which only the active node accepts"""
+        Api(timeout_s=30).ask("sys/seal", method="POST")
+        return f"{NODE} is sealed"
+
+    @action
+    def unseal(self) -> str:
+        """`operator unseal`"""
+        Api().unseal(timeout_s=30)
+        return f"{NODE} is unsealed"
+
+    @action
+    def join(self) -> str:
+        """Starts and unseals this spare, and waits until it votes."""
+        end_spare()
+        if self.unsealing == "manual":
+            self.unseal()
+
+        def is_removed() -> bool:
+            return self.role() == Role("removed")
+
+        def has_joined() -> bool:
+            return NODE in active().voters() if self.has_raft else not Api().health()["sealed"]
+
+        if not wait_until(lambda: is_removed() or has_joined(), timeout_s=90, every_s=0.3):
+            raise Failed(f"{NODE} has not joined")
+        if is_removed():
+            raise Failed(f"{NODE} takes itself for removed: call leave, and join again")
+        return f"{NODE} has joined"
+
+    @action
+    def remove(self, target: str) -> str:
+        """`operator raft remove-peer`"""
+        self._require_raft()
+        active().ask("sys/storage/raft/remove-peer", {"server_id": target})
+        return f"{target} is removed"
+
+    @action
+    def leave(self) -> str:
+        """Removes this node, stops it and deletes its data. It is a spare then.
+
+        The active node steps down first, because one that has removed itself may not shut down."""
+        self._require_raft()
+        if attempt(self.resign) and not wait_until(lambda: active().host != NODE, timeout_s=60):
+            raise Failed("no other node has become active")
+
+        self.remove(NODE)
+        become_spare()
+        shutil.rmtree(NODE_DIR / "raft")
+        (NODE_DIR / "vault.db").unlink()
+        return f"{NODE} has left the cluster"
+
+    @action
+    def recover(self) -> str:
+        """Restarts this node with a peers.json of the members that it reaches."""
+        self._require_raft()
+        nodes = [node for node in MEMBERS if node == NODE or listens(node, PORT)]
+        peers = [{"id": node, "address": f"{node}:{CLUSTER_PORT}"} for node in nodes]
+
+        stop_server()
+        write_lines(NODE_DIR / "raft/peers.json", [json.dumps(peers)])
+        start_again()
+        return f"{NODE} starts with the peers {' '.join(nodes)}"
+
+    def _snapshot_command(self, *words: str) -> None:
+        self._require_raft()
+        variables = {"VAULT_ADDR": url_of(active().host), "VAULT_TOKEN": APPLICATION_TOKEN}
+        variables |= {"PATH": os.environ["PATH"], "HOME": str(RUN_DIR)}
+        output("vault", "operator", "raft", "snapshot", *words, SNAPSHOT, env=variables)
+
+    @action
+    def snapshot(self) -> str:
+        """`operator raft snapshot save`, to a place that no fault reaches"""
+        self._snapshot_command("save")
+        return "a snapshot is saved"
+
+    @action
+    def restore(self) -> str:
+        """`operator raft snapshot restore -force`"""
+        if not SNAPSHOT.exists():
+            raise Refused("there is no snapshot: call snapshot first")
+        self._snapshot_command("restore", "-force")
+        return "Vault has accepted the snapshot"
