@@ -42,8 +42,10 @@ static void offer_actions(const struct fault_menu *menu) {
     if (!set_has(set_and(state_awake(menu->view->state), own->nodes), menu->node))
         return;
 
-    if (own->is_store)
-        fault_menu_offer(menu, "resign store leader", "the store's own switchover");
+    if (set_has(own->store.leaders, menu->node) && set_count(own->nodes) > 1 &&
+        action_is_listed(system_setup(&menu->view->header)->actions, VERB_RESIGN))
+        fault_menu_offer_prompt(menu, text_temp("resign %s", node_name(menu->node)),
+                                "the store's own switchover");
 
     for (int i = 0; i < actions.count; i++) {
         if (text_equal(actions.name[i], VERB_RESIGN))
