@@ -23,7 +23,7 @@ from ringleader.shared.http import HttpError, ask_http
 
 HERE = Path(__file__).parent
 MODULES = pkgutil.iter_modules([*systems.__path__, *stores.__path__])
-SHIPPED = {module.name.replace("_", "-"): find(module.name) for module in MODULES}
+SHIPPED = {name.replace("_", "-"): find(name) for _, name, _ in MODULES if name[0] != "_"}
 
 
 def configured(name, *words, **texts):
@@ -131,8 +131,8 @@ class Clients(unittest.TestCase):
     def test_a_line_is_written_in_one_piece(self):
         ours, theirs = socket.socketpair(type=socket.SOCK_SEQPACKET)
         with ours, theirs:
-            subprocess.run([sys.executable, "-Bum", "ringleader", "redis", "help"], stdout=theirs)
-            self.assertTrue(ours.recv(99_999).endswith(b"\n"))
+            subprocess.run([sys.executable, "-Bu", HERE / "duel.py", "version"], stdout=theirs)
+            self.assertTrue(ours.recv(999, socket.MSG_DONTWAIT).endswith(b"\n"))
 
 
 if __name__ == "__main__":
