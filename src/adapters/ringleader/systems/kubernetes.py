@@ -7,6 +7,7 @@ import ssl
 import subprocess
 import warnings
 from collections.abc import Iterable, Mapping, Sequence
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 
@@ -84,10 +85,9 @@ def scheduler_flags(file: ConfigFile, pod: Tree) -> dict[str, str]:
     return {name: value or "true" for name, value in parse_words(words).items()}
 
 
-def ask(path: str) -> Any:
-    return ask_http(
-        NODES[-1], API_PORT, path, headers={"Authorization": f"Bearer {TOKEN}"}, tls=TLS
-    )
+def ask(path: str, timeout_s: float = 1) -> Any:
+    headers = {"Authorization": f"Bearer {TOKEN}"}
+    return ask_http(NODES[-1], API_PORT, path, headers=headers, timeout_s=timeout_s, tls=TLS)
 
 
 def write_kubeconfig() -> None:
@@ -320,22 +320,27 @@ class ConfigMapClient(Client):
 
     def __init__(self, timeout_s: float) -> None:
         self._timeouts_s = timeout_s, timeout_s  # to connect, and for the answer
+
+    @cached_property
+    def _api(self) -> Any:
+        """Importing the driver takes long, so read() does without it."""
         settings = kubernetes.client.Configuration(f"https://{NODES[-1]}:{API_PORT}")
         settings.verify_ssl, settings.retries, settings.proxy = False, False, None
         warnings.filterwarnings("ignore", "Unverified HTTPS request")
 
         connection = kubernetes.client.ApiClient(settings, "Authorization", f"Bearer {TOKEN}")
-        self._api = kubernetes.client.CoreV1Api(connection)
+        return kubernetes.client.CoreV1Api(connection)
 
     def write(self, number: int) -> str:
+        api = self._api  # before it leads, or the import would count as downtime
         if not ALONE and not LEADS:
             raise Refused("the scheduler does not lead")
 
-        self._api.create_namespaced_config_map(
+        api.create_namespaced_config_map(
             self.NAMESPACE, {"metadata": {"name": str(number)}}, _request_timeout=self._timeouts_s
         )
         return NODE
 
     def read(self) -> Iterable[int]:
-        found = self._api.list_namespaced_config_map(self.NAMESPACE, _request_timeout=10)
-        return [int(item.metadata.name) for item in found.items]
+        found = ask(f"/api/v1/namespaces/{self.NAMESPACE}/configmaps", timeout_s=10)
+        return [int(item["metadata"]["name"]) for item in found["items"]]

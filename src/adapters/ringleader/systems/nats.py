@@ -22,7 +22,7 @@ from ringleader.options import typed, with_prefix
 from ringleader.process import Server, output, server_pid
 from ringleader.shared.blocks import Bare
 from ringleader.shared.http import ask_http
-from ringleader.shared.nats_config import Logins, parse_files, rendered_lines
+from ringleader.systems._nats_config import Logins, parse_files, rendered_lines
 
 PORT = 4222
 ROUTE_PORT = 6222
