@@ -40,14 +40,6 @@ from ringleader.process import Process, Server, not_root, output, require, run_m
 from ringleader.proxy import Proxy, http_check
 from ringleader.shared import etcd
 from ringleader.shared.http import ask_http
-from ringleader.shared.patroni_config import (
-    TIMEOUTS,
-    as_flags,
-    at,
-    is_yaml,
-    read_config,
-    read_overrides,
-)
 from ringleader.shared.postgres import (
     DATA,
     PORT,
@@ -65,6 +57,14 @@ from ringleader.shared.postgres_config import (
     parse_files,
     program,
     server_files,
+)
+from ringleader.systems._patroni_config import (
+    TIMEOUTS,
+    as_flags,
+    at,
+    is_yaml,
+    read_config,
+    read_overrides,
 )
 
 API_PORT = 8008

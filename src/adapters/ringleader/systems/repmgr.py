@@ -19,7 +19,6 @@ from ringleader.node import KIND, MEMBERS, NODE, NODES, NUMBER, RUN_DIR, SHORT, 
 from ringleader.options import with_prefix
 from ringleader.process import WANTED, Process, has_exited, output, run_manager, start_again
 from ringleader.proxy import Proxy, http_check
-from ringleader.shared import remote_shell
 from ringleader.shared.postgres import (
     DATA,
     PORT,
@@ -37,6 +36,7 @@ from ringleader.shared.postgres_config import (
     server_files,
     write_settings,
 )
+from ringleader.systems import _remote_shell as remote_shell
 
 CHECK_PORT = 9200
 CONFIGURATION = RUN_DIR / "repmgr.conf"
