@@ -149,6 +149,7 @@ def create_login(role: str, database: str) -> None:
 def check_parameters(parameters: Mapping[str, object]) -> None:
     """Raises UsageError with the server's words if it would refuse them."""
     write_settings(SETTINGS_FILE, parameters)
+    SETTINGS_FILE.with_name("postgresql.auto.conf").touch()  # or its first line would miss that
     try:
         output(*unprivileged("postgres"), "-D", SETTINGS_FILE.parent, "-C", "port", reason="LOG:")
     except Failed as error:
