@@ -2,5 +2,5 @@
 # ringleader run patroni-config.ring --config tests/systems/configs/patroni.yml -- patroni
 +1s  pause-manager leader
 +0s  expect fenced old-leader within 3P
-+0s  expect leader in others within 5P
++0s  expect ready within 5P
 +0s  expect writes within 5P
