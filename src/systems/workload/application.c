@@ -17,7 +17,7 @@
 #define SERVED_EVERY_US (80 * US_PER_MS) /* these two are the least times between such events */
 #define UNSERVED_EVERY_US (500 * US_PER_MS)
 #define LEARN_US (2 * US_PER_S)  /* its rhythm is watched at least so long */
-#define START_US (60 * US_PER_S) /* without --set patience, it has so long to be served */
+#define START_US (60 * US_PER_S) /* it has so long to be served, or --set patience if longer */
 enum { LEARN_COUNT = 3, EXITS_MOST = 3 };
 
 static struct ring *ring_of(const struct application *self) {
@@ -160,7 +160,7 @@ void application_describe_start(const struct application *self, struct text *out
 
 enum err application_check_start(const struct application *self, struct err_info *info) {
     const int64_t given_us = self->host->header.programs.patience_us;
-    const int64_t limit_us = given_us > 0 ? given_us : START_US;
+    const int64_t limit_us = time_max(given_us, START_US);
     const bool keeps_exiting = self->rhythm.count == 0 && self->exits >= EXITS_MOST;
     if (!keeps_exiting &&
         ring_of(self)->now_us - time_max(self->wanted_us, self->served_us) < limit_us)
