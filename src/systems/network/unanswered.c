@@ -4,7 +4,6 @@
 #ifdef __linux__
 #include <arpa/inet.h>
 #include <netinet/in.h>
-#include <netinet/tcp.h>
 #include <stddef.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -13,12 +12,14 @@
 #include <linux/inet_diag.h>
 #include <linux/netlink.h>
 #include <linux/sock_diag.h>
+#include <linux/tcp.h>
 
 #include "core/base/time.h"
 
 #define LOOK_EVERY_US (250 * US_PER_MS)
 #define WORTH_TELLING_US (2 * US_PER_S)
-enum { REPLY_BYTES = 32768 };
+enum { REPLY_BYTES = 32768, ACK_DELAY_MOST_MS = 250 };
+enum { ESTABLISHED = 1, SYN_SENT = 2 }; /* states of TCP */
 
 struct socket_search {
     int64_t now_us, asked_from_us;
@@ -35,12 +36,24 @@ static in_addr_t address_of(const struct inet_diag_msg *socket, const uint32_t w
     return words[socket->idiag_family == AF_INET ? 0 : 3];
 }
 
+/* Has data gone out since the last came in?  The kernel tells how many milliseconds ago, but only
+ * to the tick of its clock.  Within one tick, it is a bare acknowledgement soon after that tells.
+ */
+static bool has_sent_last(const struct tcp_info *tcp) {
+    const uint32_t sent_ms = tcp->tcpi_last_data_sent, ack_ms = tcp->tcpi_last_ack_recv;
+    if (tcp->tcpi_data_segs_in == 0)
+        return tcp->tcpi_data_segs_out > 0;
+    if (sent_ms != tcp->tcpi_last_data_recv)
+        return sent_ms < tcp->tcpi_last_data_recv;
+    return ack_ms < sent_ms && sent_ms - ack_ms <= ACK_DELAY_MOST_MS;
+}
+
 static void consider(struct socket_search *self, const struct inet_diag_msg *socket,
                      const struct tcp_info *tcp) {
     const in_addr_t peer = address_of(socket, socket->id.idiag_dst);
     const bool is_resending = tcp->tcpi_retransmits > 0;
     const bool has_asked =
-        tcp->tcpi_last_data_sent < tcp->tcpi_last_data_recv &&
+        has_sent_last(tcp) &&
         self->now_us - tcp->tcpi_last_data_sent * US_PER_MS >= self->asked_from_us;
     if (peer == address_of(socket, socket->id.idiag_src) || (!is_resending && !has_asked))
         return;
@@ -100,7 +113,7 @@ static void search_family(struct socket_search *self, uint8_t family) {
     } request = {
         { sizeof request, SOCK_DIAG_BY_FAMILY, .nlmsg_flags = NLM_F_REQUEST | NLM_F_DUMP },
         { family, IPPROTO_TCP, .idiag_ext = 1 << (INET_DIAG_INFO - 1),
-          .idiag_states = 1 << TCP_ESTABLISHED | 1 << TCP_SYN_SENT },
+          .idiag_states = 1 << ESTABLISHED | 1 << SYN_SENT },
     };
     const int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
     if (fd < 0)
