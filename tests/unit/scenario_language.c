@@ -212,26 +212,27 @@ TEST(a_wrong_amount_is_reported_with_its_range) {
 }
 
 TEST(a_wrong_expectation_is_reported_at_its_column) {
-    STORY(
-        reprint,
-        "expect => 7: " ENDS "one of " CONDITION_LIST
-        ", write refused, outage below, never leader, no split brain, writes, fenced, "
-        "never fenced, no writes, log, no log, no new log, action succeeds, action fails, "
-        "nothing lost or no stale reads\n"
-        "wait => 5: " ENDS "one of key, " CONDITION_LIST ", write refused, writes or nothing lost\n"
-        "wait stable => 12: " ENDS "`for`\n"
-        "expect no => 10: " ENDS "one of leader, split brain, writes, log, new log or stale reads\n"
-        "expect leader A B within 1s => 17: expected one of in, within, for or the end of the "
-        "line, not `B`\n"
-        "expect leader withn 1s => 15: [...] mean `within`? [...], all, in, within, for or the "
-        "end of the line\n"
-        "expect leader in within 1s => 18: expected " WHO ", not `within`\n"
-        "expect agreement within => 24: " ENDS "a duration such as 200ms or 1.5s\n"
-        "expect stable within 1s => 15: expected `for`, not `within`\n"
-        "expect term A > 3 within 1s => 15: unknown word `>`; did you mean `>=`? [...]\n"
-        "expect term A >= 0 within 1s => 18: expected a term from 1 to 4294967295, not `0`\n"
-        "expect violation luck within 1s => 18: expected one of election-safety, "
-        "single-leader, [...]store-durability, within, for or the end of the line, not `luck`\n");
+    STORY(reprint,
+          "expect => 7: " ENDS "one of " CONDITION_LIST
+          ", write refused, outage below, never leader, no split brain, writes, fenced, "
+          "never fenced, no writes, log, no log, no new log, action succeeds, action fails, "
+          "nothing lost, no stale reads or app settled\n"
+          "wait => 5: " ENDS "one of key, " CONDITION_LIST
+          ", write refused, writes, nothing lost or app settled\n"
+          "wait stable => 12: " ENDS "`for`\n"
+          "expect no => 10: " ENDS
+          "one of leader, split brain, writes, log, new log or stale reads\n"
+          "expect leader A B within 1s => 17: expected one of in, within, for or the end of the "
+          "line, not `B`\n"
+          "expect leader withn 1s => 15: [...] mean `within`? [...], all, in, within, for or the "
+          "end of the line\n"
+          "expect leader in within 1s => 18: expected " WHO ", not `within`\n"
+          "expect agreement within => 24: " ENDS "a duration such as 200ms or 1.5s\n"
+          "expect stable within 1s => 15: expected `for`, not `within`\n"
+          "expect term A > 3 within 1s => 15: unknown word `>`; did you mean `>=`? [...]\n"
+          "expect term A >= 0 within 1s => 18: expected a term from 1 to 4294967295, not `0`\n"
+          "expect violation luck within 1s => 18: expected one of election-safety, "
+          "single-leader, [...]store-durability, within, for or the end of the line, not `luck`\n");
 }
 
 TEST(bad_utf8_control_characters_and_bad_json_are_refused) {
@@ -516,12 +517,12 @@ TEST(completion_offers_what_can_come_at_the_cursor) {
         "loss 5 _               => A,B,C,leader,follower,next,others,minority,majority,store,all\n"
         "ask kill l_            => leader\n"
         "wait _                 => key,leader,no leader,single "
-        "leader,agreement,[...],violation,write refused,writes,nothing lost\n"
+        "leader,agreement,[...],violation,write refused,writes,nothing lost,app settled\n"
         "wait role A p_         => pre-candidate,paused\n"
         "expect _ => leader,no leader,single leader,agreement,ready,stable,role,term,lease,"
         "violation,write refused,outage below,never leader,no split brain,writes,fenced,"
         "never fenced,no writes,log,no log,no new log,action succeeds,action fails,nothing lost,"
-        "no stale reads\n"
+        "no stale reads,app settled\n"
         "expect n_              => no leader,never leader,no split brain,never fenced,no writes,"
         "no log,no new log,nothing lost,no stale reads\n"
         "expect no _            => leader,split brain,writes,log,new log,stale reads\n"
@@ -577,7 +578,8 @@ TEST(expect_wait_and_breakpoints_read_the_same_conditions) {
               "no leader in minority", "agreement for 2P", "stable for 1500ms", "role A C paused",
               "role leader leader", "term 3", "term all >= 2", "lease < 0.5L for 0s", "violation",
               "violation single-leader", "write refused", "ready", "ready A B",
-              "writes others for 1s", "single leader", "role old-leader follower", "nothing lost")
+              "writes others for 1s", "single leader", "role old-leader follower", "nothing lost",
+              "app settled")
         STORY(condition, text_temp("%s => %s", text, text));
     STORY(condition, "B leads              => leader B\n"
                      "agreement in E C     => agreement in C E\n"

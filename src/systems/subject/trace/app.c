@@ -196,7 +196,7 @@ bool app_is_served_since(const struct app *self, int64_t t_us) {
 }
 
 bool app_is_overdue(const struct app *self) {
-    return self->is_down && self->last.is_overdue;
+    return self->is_down && self->worst.is_overdue;
 }
 
 bool app_cluster_serves(const struct app *self, int64_t now_us) {
