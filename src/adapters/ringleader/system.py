@@ -40,7 +40,9 @@ class Role:
     voters: Sequence[str] = ()  # if they are not those with which the cluster began
 
     def __str__(self) -> str:
-        line = f"{self.name} {'-' if self.term is None else self.term} {self.leader or '-'}"
+        line = f"{self.name} {'-' if self.term is None else self.term}"
+        if self.leader:  # any third word would say that this system's followers name their leader
+            line += f" {self.leader}"
         return f"{line} voters={','.join(self.voters)}" if self.voters else line
 
 
