@@ -226,13 +226,18 @@ class Galera(MysqlCluster):
 
     def _run_arbiter(self) -> int:
         wait_until(lambda: WAS_READY or is_synced(began_as("member")[-1]), every_s=0.3)
+        options = {  # it refuses those that concern data
+            name: value
+            for name, value in self.provider_options.items()
+            if name.startswith(("evs.", "gmcast.", "pc.", "socket."))
+        }
         command = [
             "garbd",
             f"--group={self.cluster_name}",
             f"--name={NODE}",
             f"--address={cluster_address()}",
             f"--workdir={NODE_DIR}",
-            f"--options={join_options(self.provider_options)}",
+            f"--options={join_options(options)}",
         ]
         return Server(command, on_line=note_arbiter_state, on_exit=ARBITER_SYNCED.clear).run()
 

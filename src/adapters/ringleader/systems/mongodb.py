@@ -102,7 +102,7 @@ def flattened(tree: Tree, prefix: str = "") -> Iterator[tuple[str, Any]]:
 def read_config(file: ConfigFile) -> Tree:
     """Returns what stays of a mongod.conf, by names with dots."""
     if re.search(r"(?mi)^(dbpath|replSet)\s*=", file.text):
-        raise file.error("this is the old format, which `mongod -f FILE --outputConfig` converts")
+        raise file.error("this is the old format with lines NAME=VALUE; give the file as YAML")
 
     file.yaml()  # checks it, but takes `off` for false, which mongod does not
     settings = dict(flattened(yaml.load(file.text, yaml.BaseLoader)))
