@@ -61,8 +61,7 @@ def _duration(seconds: float) -> str:
 def _driver_name(driver: Library | str) -> str:
     if isinstance(driver, str):
         return driver
-    version = getattr(driver.module, "__version__", "") if driver.is_installed() else ""
-    return f"{driver.title} {version.partition(' ')[0]}".strip()
+    return f"{driver.title} {driver.installed_version()}".strip()
 
 
 def _quote(value: str) -> str:

@@ -4,6 +4,7 @@ import importlib
 import importlib.util
 from functools import cached_property
 from operator import attrgetter
+from pathlib import Path
 from types import ModuleType
 from typing import Any
 
@@ -25,6 +26,14 @@ class Library:
 
     def is_installed(self) -> bool:
         return importlib.util.find_spec(self.package) is not None
+
+    def installed_version(self) -> str:
+        """Returns "" if it is unknown. An import can take seconds, and is the last resort."""
+        if not (spec := importlib.util.find_spec(self.package)):
+            return ""
+        for record in Path(spec.origin or "/").parent.parent.glob(f"{self.package}-[0-9]*-info"):
+            return record.stem.split("-")[1]
+        return str(getattr(self.module, "__version__", "")).partition(" ")[0]
 
     @cached_property
     def module(self) -> ModuleType:

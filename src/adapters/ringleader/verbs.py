@@ -107,12 +107,13 @@ def choose_interpreter(kind: type[System]) -> None:
     if all(library.is_installed() for library in kind.libraries):
         return
 
-    imports = "; ".join(f"import {library.package}" for library in kind.libraries)
+    packages = [library.package for library in kind.libraries]
+    probe = f"from importlib.util import find_spec; exit(not all(map(find_spec, {packages})))"
     for folder in *re.findall(r" -p (\S+)", kind.install), "/usr":
         python = os.path.expanduser(f"{folder}/bin/python3")
         if python == sys.executable or not os.path.exists(python):
             continue
-        if subprocess.run([python, "-c", imports], capture_output=True, cwd="/").returncode == 0:
+        if subprocess.run([python, "-c", probe], capture_output=True, cwd="/").returncode == 0:
             os.execv(python, [python, *sys.orig_argv[1:]])
 
 
