@@ -153,7 +153,7 @@ def test_files() -> None:
     for command, pattern in (
         (
             ["corosync", "-f", "-t", "-c", str(COROSYNC_FILE)],
-            r"(?:error +\[\w+ *\]|parser? error\b.*?:) (.*)",
+            r"(?:error +\[\w+ *\]|parser? error\b.*?:) (?:\S+:\d+: )?(.*)",
         ),
         (["crm_verify", "-V", "--xml-file", str(CIB_FILE)], r"error ?: (.*)"),
     ):
