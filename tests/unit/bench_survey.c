@@ -110,7 +110,8 @@ TEST(json_has_the_summary_and_the_proof) {
     EXPECT_TEXT(told(RESULTS_JSON, FOR_TERMINAL),
                 "[...]\"runs\":[{\"name\":\"partition\",[...]"
                 "\"summary\":{\"failover_us\":2497436,\"downtime_us\":3300381,"
-                "\"split_brain_us\":16308786,\"lost_writes\":197,\"machine_busy\":false},[...]"
+                "\"split_brain_us\":16308786,\"lost_writes\":197,\"repeated_writes\":0,"
+                "\"machine_busy\":false},[...]"
                 "\"impact\":{\"packets-dropped\":80},"
                 "\"old_leader\":{\"node\":\"A\",\"fate\":\"back\"}[...]");
 }

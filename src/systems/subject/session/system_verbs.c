@@ -127,9 +127,8 @@ enum err system_verbs_read(const struct system_file *file, struct programs *prog
 
     setup->has_fencing = action_is_listed(system_file_value(file, "fencing").data, "yes");
 
-    /* In a file without a manager or actions, `# server:` is just a comment. */
     err = read_component(file, COMPONENT_MANAGER, programs, info);
-    if (err != ERR_NONE || (setup->component[COMPONENT_MANAGER][0] == '\0' && names.count == 0))
+    if (err != ERR_NONE)
         return err;
 
     return read_component(file, COMPONENT_SERVER, programs, info);

@@ -4,6 +4,8 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "core/trace/availability.h"
+#include "core/trace/failovers.h"
 #include "core/trace/subject_trace.h"
 #include "core/trace/voters.h"
 #include "systems/subject/trace/action.h"
