@@ -79,7 +79,7 @@ endif
 programs: all $(filter $(BUILD)/%,$(TESTS)) ## the program and the tests' programs, not run
 # With exec, for make passes a signal on to no one but its own child.
 test: $(if $(filter web,$(KINDS)),web browser)  $(if $(filter-out unit,$(KINDS)),all)  $(filter $(BUILD)/%,$(TESTS)) ## every test; KINDS='unit tty', ONLY=part-of-name; WERROR=0 lets warnings pass
-	@$(if $(filter %/python_types_and_style.sh,$(TESTS)),.ci/linters || :)
+	@$(if $(filter %/python_types_and_style.sh,$(TESTS)),! command -v micromamba > /dev/null || .ci/linters || :)
 	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' exec tests/run $(TESTS:$(BUILD)/%=%)
 unit: ## one kind: unit, transcripts, examples, memory, tty, lint, prove (all of it) or chaos (under ThreadSanitizer)
 chaos: export SAN = tsan

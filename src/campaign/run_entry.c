@@ -170,7 +170,8 @@ static void describe_reason(const struct campaign_run *run, struct text *out) {
     else
         text_add(out, "the run was stopped");
 
-    if (is_broken_off(result) && result->verdict.counts.expectations_unreached > 0) {
+    const bool is_refused = result->verdict.exit == EXIT_USAGE && !result->has_started;
+    if (is_broken_off(result) && !is_refused && result->verdict.counts.expectations_unreached > 0) {
         text_add(out, "; ");
         verdict_describe_expectations(&result->verdict.counts, out);
     }

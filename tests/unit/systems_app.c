@@ -4,9 +4,12 @@
 #include "core/judge/verdict.h"
 #include "core/ring/make_event.h"
 #include "core/trace/summary.h"
+#include "systems/subject/report/app_report.h"
 #include "systems/subject/subjects.h"
+#include "systems/subject/trace/app.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
 #include "systems/workload/repeats.h"
 
 #include "notation.h"
@@ -92,6 +95,29 @@ TEST(it_has_two_minutes_in_which_the_cluster_serves) {
     assert_string_equal(
         verdict_reason(&failed, NULL).data,
         "the cluster served again after 190.0 s, your application not within 120 s");
+}
+
+TEST(an_outage_of_the_cluster_is_not_blamed_on_it) {
+    begin(MS(3000));
+    put(EVENT_STOP, A, 10000);
+    every_2s(SYSTEM_EVENT_APP_UNSERVED, 14000, 20000);
+    put(EVENT_START, A, 20000);
+    put(EVENT_ROLE, A, 20000);
+    put(EVENT_LEASE, A, 20000);
+    every_2s(SYSTEM_EVENT_APP_SERVED, 21000, 21000);
+
+    struct text why = text_local(300);
+    app_report_describe(&system_state(&monitor.state)->app, &monitor.header, true, &why);
+    assert_true(text_starts(why.data, "The cluster itself did not serve for 10.0 s.\n"));
+}
+
+TEST(a_stall_of_the_cluster_does_not_end_the_wait_for_it) {
+    const struct app *app = &system_state(&monitor.state)->app;
+    begin(0);
+    every_2s(SYSTEM_EVENT_APP_UNSERVED, 14000, 30000);
+
+    assert_false(app_has_settled(app, MS(10000), MS(35000)));
+    assert_true(app_has_settled(app, MS(10000), MS(50000)));
 }
 
 TEST(an_error_is_new_and_keeps_coming) {

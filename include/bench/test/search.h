@@ -71,6 +71,10 @@ struct test_request {
     X(CLUSTERS_NOT_REJOINED, "clusters_not_rejoined", SUM) /* among those that have passed */      \
     X(CLUSTERS_REPEATING, "clusters_with_repeated_writes", SUM)                                    \
     X(CLUSTERS_RESTARTING, "clusters_with_client_restarts", SUM)                                   \
+    X(STORES_LOSING, "stores_with_lost_writes", SUM)                                               \
+    X(STORES_SPLIT, "stores_with_split_brain", SUM)                                                \
+    X(APPS_EXITING, "apps_with_exits", SUM)                                                        \
+    X(APP_OUTAGE_US, "longest_app_outage_us", MAXIMUM)                                             \
     X(CLUSTERS_NEEDED, "clusters_needed", MAXIMUM) /* so many must pass */
 
 /* Those of search_model(). */

@@ -159,9 +159,12 @@ static void describe_failed_runs(const struct entry_group *group, struct text *o
 
 /* Does the reason say more than the table and the conclusion do? */
 static bool needs_reason(const struct results *results, const struct entry *entry) {
+    const struct entry *worst = survey_worst_entry(results);
+    if (entry->exit == EXIT_USAGE && worst != NULL && text_equal(entry->reason, worst->reason))
+        return false;
+
     return (entry->is_skipped || entry->exit != EXIT_HOLDS) && entry->cause != CAUSE_INTERRUPTED &&
-           entry->figure[SURVEY_FAILED_BY] == SUMMARY_UNMEASURED &&
-           entry != survey_worst_entry(results);
+           entry->figure[SURVEY_FAILED_BY] == SUMMARY_UNMEASURED && entry != worst;
 }
 
 static void add_row_lines(const struct results *results, enum audience audience,

@@ -29,7 +29,6 @@
 #include "core/trace/summary.h"
 #include "systems/subject/session/machine_probe.h"
 #include "systems/subject/trace/state.h"
-#include "systems/subject/trace/writes.h"
 
 enum {
     REPEATS = 5,
@@ -279,16 +278,17 @@ static void count_open(struct results *results, const struct campaign_run *run) 
                                     verdict_reason(&result->verdict, NULL).data));
 }
 
-/* A run that passes has no entry, but the damage to its store is not to be hidden. */
-static void note_store(struct results *results, const struct campaign_run *run) {
-    const struct summary *store = &run->result.verdict.store;
-    if (store->lost_writes <= 0 && store->split_brain_us <= 0)
-        return;
+/* A run that passes has no entry, but what it has suffered is not to be hidden. */
+static void count_mishaps(int64_t *total, const struct run_result *result) {
+    const struct system_state *own = system_state(&result->account);
+    total[TOTAL_CLUSTERS_REPEATING] += own->writes.repeated > 0;
+    total[TOTAL_CLUSTERS_RESTARTING] += own->writes.client_restarts > 0;
 
-    struct text note = text_local(REMARKS_BYTES);
-    text_addf(&note, "%s passed; ", run->name);
-    summary_describe_store(store, SUMMARY_ASCII, &note);
-    results_add_lines(results, &results->notes, note.data);
+    total[TOTAL_STORES_LOSING] += result->verdict.store.lost_writes > 0;
+    total[TOTAL_STORES_SPLIT] += result->verdict.store.split_brain_us > 0;
+
+    total[TOTAL_APPS_EXITING] += own->app.exits > 0;
+    total[TOTAL_APP_OUTAGE_US] = time_max(total[TOTAL_APP_OUTAGE_US], own->app.worst.length_us);
 }
 
 static void take_seed(struct cluster_search *self, struct campaign_run *run) {
@@ -297,10 +297,7 @@ static void take_seed(struct cluster_search *self, struct campaign_run *run) {
     results->total[TOTAL_CLUSTER_RUNS]++;
     results->total[TOTAL_FAULTS] += trial_of(run)->schedule.count;
     run_entry_note_setup(results, run);
-
-    const struct writes *writes = &system_state(&run->result.account)->writes;
-    results->total[TOTAL_CLUSTERS_REPEATING] += writes->repeated > 0;
-    results->total[TOTAL_CLUSTERS_RESTARTING] += writes->client_restarts > 0;
+    count_mishaps(results->total, &run->result);
     if (run->result.has_started)
         results_add_checked(results, &verdict->unjudged);
 
@@ -310,7 +307,6 @@ static void take_seed(struct cluster_search *self, struct campaign_run *run) {
     }
 
     if (verdict->exit == EXIT_HOLDS) {
-        note_store(results, run);
         results->total[TOTAL_CLUSTERS_PASSED]++;
         results->total[TOTAL_CLUSTERS_NOT_REJOINED] += trial_of(run)->has_lost_node;
     } else {
@@ -451,9 +447,16 @@ void search_clusters_describe(const struct results *results, struct text *out) {
     add_count(total[TOTAL_CLUSTERS_NOT_REJOINED], "passed although a node did not rejoin", out);
     add_count(total[TOTAL_CLUSTERS_REPEATING], "carried out a write more than once", out);
     add_count(total[TOTAL_CLUSTERS_RESTARTING], "had to start a client again", out);
+    add_count(total[TOTAL_STORES_LOSING], "lost writes in the store", out);
+    add_count(total[TOTAL_STORES_SPLIT], "had a split brain in the store", out);
+    add_count(total[TOTAL_APPS_EXITING], "had to start your application again", out);
     add_count(total[TOTAL_CLUSTERS_UNPLAYABLE], "had a fault that found no node", out);
     add_count(total[TOTAL_CLUSTERS_IN_DOUBT], "missed a limit on a busy machine", out);
     add_count(total[TOTAL_CLUSTERS_OPEN], "had no verdict", out);
+
+    if (total[TOTAL_APP_OUTAGE_US] > 0)
+        text_addf(out, "; the longest outage of your application took %s",
+                  summary_time(total[TOTAL_APP_OUTAGE_US]).data);
 }
 
 int search_clusters_conclude(const struct results *results, struct text *reason) {

@@ -361,6 +361,18 @@ static const char *usage_of(const struct subject *subject) {
     return usage != NULL ? usage : subject->name;
 }
 
+/* Names all subjects that take an option, of which `first` is the first in their list. */
+static void name_owners(const struct subject *const *first, enum setting option, const char *word,
+                        struct err_info *why) {
+    struct text text = text_in(why->text, sizeof why->text);
+    text_addf(&text, "%s is only for %s", word, usage_of(*first));
+
+    for (const struct subject *const *other = first + 1; *other != NULL; other++) {
+        if (takes(*other, option))
+            text_addf(&text, ", and for %s", usage_of(*other));
+    }
+}
+
 /* Says why this subject does not take an option. */
 static void explain_refusal(const struct settings *all, const struct subject *subject,
                             enum setting option, struct err_info *why) {
@@ -381,7 +393,7 @@ static void explain_refusal(const struct settings *all, const struct subject *su
     else if ((SETTINGS_OF_PROGRAMS >> option & 1) != 0)
         err_info_describe(why, "%s needs a program for the nodes: ringleader ... -- PROGRAM", word);
     else
-        err_info_describe(why, "%s is only for %s", word, usage_of(*owner));
+        name_owners(owner, option, word, why);
 }
 
 /* Adds an error for the first option that does not apply to this subject. */

@@ -26,6 +26,5 @@ struct system_config {
     int server_stop_signal;                 /* for `stop-server` */
     /* For the copies of a service, or for an application. */
     char store_name[NAME_BYTES];            /* a host name for the store, or "" */
-    char variables[SYSTEM_VARIABLES_BYTES]; /* "NAME=VALUE " each, as a file's `# variables:` has
-                                               them */
+    char variables[SYSTEM_VARIABLES_BYTES]; /* "NAME=VALUE " each, as in `# variables:` */
 };

@@ -239,8 +239,8 @@ static bool describe_refused_start(const struct members *self, uint8_t id, struc
     struct text words = text_local(sizeof info->text);
     process_last_stderr(process, &words);
     if (self->setup->config_paths[0] != '\0' && status < SHELL_SIGNAL && words.length > 0) {
-        text_addf(&text, "%s does not start with this configuration: %s", node_name(id),
-                  words.data);
+        /* Which node ends first is chance, and would make one error look like several. */
+        text_addf(&text, "the server does not start with this configuration: %s", words.data);
         return true;
     }
 

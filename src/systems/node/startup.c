@@ -264,7 +264,7 @@ static enum err check_ready(struct startup *self, struct err_info *info) {
 /* Holds the store of a service to the limit, and then lets the service do what is due. */
 static enum err tick_service(struct startup *self, struct err_info *info) {
     startup_follow_leader(self);
-    if (!awaits_system(self) || (system_has_started(self))) {
+    if (!awaits_system(self) || system_has_started(self)) {
         self->service->is_disturbed = self->limit_us == TIME_NEVER;
         const enum err err = service_tick(self->service, info);
         self->is_ready = self->service->is_ready;

@@ -36,7 +36,8 @@ static int64_t take_time_us(const struct application *self, const char **at) {
 /* ---- lines ---- */
 
 static void on_served(struct application *self, int64_t served_us, bool is_ready) {
-    repeats_clear(&self->printed, !is_ready && self->rhythm.count > 0);
+    /* What it prints at a good start comes again after each exit, and is no error either. */
+    repeats_clear(&self->printed, !is_ready && (self->rhythm.count > 0 || self->exits == 0));
     repeats_clear(&self->refused, false);
     if (served_us < self->served_us + SERVED_EVERY_US)
         return;

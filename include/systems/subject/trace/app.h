@@ -78,6 +78,8 @@ bool app_is_served_since(const struct app *self, int64_t t_us);
 bool app_is_overdue(const struct app *self);
 /* Has the cluster served our own clients until just now, or without any had a leader? */
 bool app_cluster_serves(const struct app *self, int64_t now_us);
+/* Is it served since since_us, or overdue, or has the cluster stopped serving? */
+bool app_has_settled(const struct app *self, int64_t since_us, int64_t now_us);
 /* Does one of the recent outages have a part between these times? */
 bool app_was_down(const struct app *self, int64_t from_us, int64_t until_us);
 

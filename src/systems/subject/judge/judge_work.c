@@ -130,10 +130,11 @@ static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
     if (state_is_ready(&monitor->state))
         out.why[PROPERTY_S2] = UNJUDGED_NOT; /* work always has a limit */
 
+    const struct writes *writes = &system_state(&monitor->state)->writes;
     if (header_limits_losses(&monitor->header) &&
-        !writes_are_checked(&system_state(&monitor->state)->writes)) {
+        (writes->stores_nothing || !writes_are_checked(writes))) {
         out.why[PROPERTY_W2] = UNJUDGED_OWN;
-        out.own = &judge_not_read_back;
+        out.own = writes->stores_nothing ? &judge_no_data : &judge_not_read_back;
     }
 
     return out;

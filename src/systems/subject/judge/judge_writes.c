@@ -174,7 +174,10 @@ const struct own_reason judge_not_read_back = {
     .doubt = "the latest writes were not read back",
 };
 
-static const struct own_reason no_data = { .words = "the system stores no data" };
+const struct own_reason judge_no_data = {
+    .words = "the system stores no data",
+    .caveat = "The system stores no data, so lost writes were not checked.",
+};
 
 static const struct own_reason no_lookup = {
     .words = "no `lookup` was answered with `found` or `missing`",
@@ -214,7 +217,7 @@ static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
         out.own = &no_lookup;
     } else if (own->writes.stores_nothing) {
         out.why[PROPERTY_W1] = UNJUDGED_OWN;
-        out.own = &no_data;
+        out.own = &judge_no_data;
     }
 
     return out;

@@ -14,5 +14,5 @@ void judge_fresh_reads(struct monitor *monitor, const struct event *event, enum 
 /* Returns until when to wait for the clients to read back, or TIME_PAST for not at all. */
 int64_t judge_reading_due_us(const struct monitor *monitor);
 
-/* Why durability is not judged if they have not. */
-extern const struct own_reason judge_not_read_back;
+/* Why durability is not judged if they have not, and if there is nothing to read. */
+extern const struct own_reason judge_not_read_back, judge_no_data;

@@ -48,20 +48,30 @@ static void add_reason(const struct app_outage *outage, const struct trace_heade
         text_addf(out, " %s", remedy);
 }
 
-static bool needs_reason(const struct app *app, const struct trace_header *header) {
-    const struct app_outage *worst = &app->worst;
-    return worst->is_overdue || worst->behind_us >= NOTABLE_US + app->rhythm.longest_gap_us ||
-           (header->max_downtime_us > 0 && worst->length_us > header->max_downtime_us);
+static bool is_far_behind(const struct app *app) {
+    return app->worst.is_overdue || app->worst.behind_us >= NOTABLE_US + app->rhythm.longest_gap_us;
+}
+
+/* Was the cluster down, too, for nearly all of the worst outage?  Then no advice would help. */
+static bool has_kept_up(const struct app *app) {
+    return app->worst.cluster_down_us > 0 && !is_far_behind(app);
 }
 
 void app_report_describe(const struct app *app, const struct trace_header *header, bool is_reason,
                          struct text *out) {
-    if (needs_reason(app, header)) {
+    const struct app_outage *worst = &app->worst;
+    const bool is_too_long =
+        header->max_downtime_us > 0 && worst->length_us > header->max_downtime_us;
+    if (is_too_long || is_far_behind(app)) {
         if (!is_reason)
             text_addf(out, "Your application was not served for %s%s. ",
-                      app->worst.is_overdue ? "at least " : "",
-                      summary_time(app->worst.length_us).data);
-        add_reason(&app->worst, header, out);
+                      worst->is_overdue ? "at least " : "", summary_time(worst->length_us).data);
+
+        if (has_kept_up(app))
+            text_addf(out, "The cluster itself did not serve for %s.",
+                      summary_time(worst->cluster_down_us).data);
+        else
+            add_reason(worst, header, out);
         text_add_char(out, '\n');
     }
 

@@ -209,14 +209,13 @@ static const struct condition_judge action_judge = {
 
 /* ---- the application ---- */
 
-static bool app_has_settled(const struct condition_query *query, struct condition_watch *watch) {
+static bool is_app_settled(const struct condition_query *query, struct condition_watch *watch) {
     const struct system_state *own = system_state(query->state);
     (void)watch;
-    return app_is_served_since(&own->app, own->writes.faulted_us) || app_is_overdue(&own->app) ||
-           !app_cluster_serves(&own->app, query->state->now_us);
+    return app_has_settled(&own->app, own->writes.faulted_us, query->state->now_us);
 }
 
-static const struct condition_judge app_judge = { .holds = app_has_settled };
+static const struct condition_judge app_judge = { .holds = is_app_settled };
 
 /* ---- the table ---- */
 

@@ -162,9 +162,8 @@ static const struct setting_info rows[] = {
                     "a line with which that job ends, or which says that the lock is lost",
                     VALUE_PATTERN, OWN(ends), .is_option = true, .heading = HEADING_SERVICE,
                     .refusal = PATTERN_IN_FILE },
-    [ROW(IDLE)] = { "idle", "DUR",
-                    "a copy without a line of work for this long has stopped working", VALUE_TIMER,
-                    OWN(idle_us), .heading = HEADING_SERVICE },
+    [ROW(IDLE)] = { "idle", "DUR", "a copy or application without work for this long has stopped",
+                    VALUE_TIMER, OWN(idle_us), .heading = HEADING_SERVICE },
     [ROW(CONFIG)] = { "config", "FILE", "a configuration file of the system or store (repeatable)",
                       VALUE_PATHS, OWN(config_paths), .is_option = true, .heading = HEADING_SYSTEM,
                       .refusal = "a configuration file is named on the command line: ringleader "

@@ -433,8 +433,7 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
                                      setup->client, setup->client, setup->client };
 
     system_file_add_path(&file, &path);
-    if (err == ERR_NONE)
-        err = system_access_configure(&file, header, &config, info);
+    err = system_access_configure(&file, header, &config, info);
 
     /* The line "# ports: 6379=redis 7000=gossip" gives the protocol, or a name, for the packets
      * of each port. */

@@ -13,9 +13,9 @@
 #define USUAL_LIMIT_US (120 * US_PER_S)
 #define IDLE_MARGIN_US (400 * US_PER_MS)
 #define UNDER_WAY_US (300 * US_PER_MS) /* from the cluster's answer to the application's line */
-#define CLUSTER_GAP_US                                                                             \
-    (2 * WRITES_LAG_US) /* a cluster that serves shows that at least so often                      \
-                         */
+
+/* A cluster that serves shows that at least so often. */
+#define CLUSTER_GAP_US (2 * WRITES_LAG_US)
 
 /* ---- the rhythm ---- */
 
@@ -68,7 +68,7 @@ static int64_t cluster_served_us(const struct state *state, int64_t now_us) {
 }
 
 static void follow_cluster(struct app *self, const struct state *state, int64_t now_us) {
-    const int64_t step_us = cluster_served_us(state, now_us) - self->cluster_served_us;
+    const int64_t step_us = time_max(cluster_served_us(state, now_us) - self->cluster_served_us, 0);
     if (self->is_down && step_us <= CLUSTER_GAP_US)
         self->last.behind_us += step_us;
 
@@ -101,6 +101,12 @@ static void extend_outage(struct app *self, int64_t until_us) {
         (struct app_span){ last->from_us, until_us };
 }
 
+/* Returns when the event has happened.  That is never before what is counted already. */
+static int64_t happened_us(const struct app *self, const struct event *event) {
+    const int64_t counted_us = time_max(self->served_us, self->last.from_us + self->last.length_us);
+    return time_max(time_min(system_event(event)->printed_us, event->t_us), counted_us);
+}
+
 static void keep_worst(struct app *self) {
     const bool is_worse = self->last.is_overdue || self->last.length_us >= self->worst.length_us;
     if (is_worse && !self->worst.is_overdue)
@@ -113,6 +119,7 @@ static void on_served(struct app *self, const struct state *state, int64_t serve
         app_rhythm_add(&self->rhythm, served_us);
     } else if (self->is_down || served_us - self->served_us > idle_us) {
         extend_outage(self, served_us);
+        self->last.cluster_down_us = cluster_down_us(state, self->served_us, served_us);
         keep_worst(self);
     }
 
@@ -136,7 +143,7 @@ static struct app_evidence evidence_of(const struct state *state, const struct e
 
 static void on_unserved(struct app *self, const struct state *state, const struct event *event) {
     struct app_outage *last = &self->last;
-    extend_outage(self, time_min(system_event(event)->printed_us, event->t_us));
+    extend_outage(self, happened_us(self, event));
     if (last->is_overdue)
         return;
 
@@ -158,7 +165,7 @@ void app_fold(struct state *state, const struct event *event) {
 
     follow_cluster(self, state, event->t_us);
     if (kind == SYSTEM_EVENT_APP_SERVED) {
-        on_served(self, state, time_min(system_event(event)->printed_us, event->t_us));
+        on_served(self, state, happened_us(self, event));
     } else if (kind == SYSTEM_EVENT_APP_UNSERVED && state_is_ready(state)) {
         on_unserved(self, state, event);
     } else if (kind == SYSTEM_EVENT_APP_EXIT) {
@@ -201,6 +208,15 @@ bool app_is_overdue(const struct app *self) {
 
 bool app_cluster_serves(const struct app *self, int64_t now_us) {
     return now_us - self->cluster_served_us <= CLUSTER_GAP_US;
+}
+
+bool app_has_settled(const struct app *self, int64_t since_us, int64_t now_us) {
+    /* Once the cluster is back, a stall of a few seconds must not end the application's trial. */
+    const bool is_left_behind = self->is_down && self->last.behind_us > CLUSTER_GAP_US;
+    const int64_t stall_us = CLUSTER_GAP_US + (is_left_behind ? self->limit_us / 10 : 0);
+
+    return app_is_served_since(self, since_us) || app_is_overdue(self) ||
+           now_us - self->cluster_served_us > stall_us;
 }
 
 bool app_was_down(const struct app *self, int64_t from_us, int64_t until_us) {

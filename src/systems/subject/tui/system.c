@@ -71,6 +71,11 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
     const struct bar_count count = count_writes(own->writes.acknowledged, own->writes.lost);
     strip_add(strip, own->writes.lost > 0 ? 16 : 14, count.style, "%s", count.text);
 
+    const struct system_setup *setup = system_setup(&view->header);
+    if (setup->driver[0] != '\0' && setup->driver_timeout_us > 0)
+        strip_add(strip, 7, STYLE_DIM, "%s, timeout %s", setup->driver,
+                  summary_time(setup->driver_timeout_us).data);
+
     const uint64_t stale = own->stale.count;
     if (stale > 0)
         strip_add(strip, 15, STYLE_BAD, "%s stale read%s", short_count(stale).data, plural(stale));
