@@ -104,7 +104,14 @@ static struct table_layout lay_out(const struct block *head) {
     return layout;
 }
 
-static void put_last_cell(struct cursor *self, const char *text) {
+static void put_last_cell(struct cursor *self, const char *text, int column_cols) {
+    /* A verdict stays in its row, even beyond the margin. */
+    if (column_cols <= text_columns("verdict")) {
+        put(self, text);
+        end_line(self);
+        return;
+    }
+
     const int free_cols = LINE_COLS - self->col;
     if (free_cols < WRAPPED_MIN_COLS && text[text_fit(text, free_cols)] != '\0') {
         end_line(self);
@@ -127,7 +134,7 @@ static void put_row(struct cursor *self, const struct table_layout *layout,
         if (i + 1 < layout->columns)
             put(self, text);
         else
-            put_last_cell(self, text);
+            put_last_cell(self, text, layout->width_cols[i]);
         col = end_col + GAP_COLS;
     }
 }

@@ -76,10 +76,23 @@ static void follow_cluster(struct app *self, const struct state *state, int64_t 
     self->have_led = set_or(self->have_led, state->availability.leaders);
 }
 
+/* Returns the longest outage of our clients since from_us, with any part that lies before.  It can
+ * have begun much sooner than the application's, since writes that are lost do not count. */
+static struct outage whole_write_outage(const struct state *state, int64_t from_us,
+                                        int64_t now_us) {
+    struct outage outage = state_write_outage(state, from_us, now_us);
+    while (from_us > 0 && outage.length_us > 0 && outage.from_us == from_us) {
+        from_us = time_max(from_us - outage.length_us, 0);
+        outage = state_write_outage(state, from_us, now_us);
+    }
+
+    return outage;
+}
+
 /* Returns the length of the cluster's outage that has ended after from_us, or 0. */
 static int64_t cluster_down_us(const struct state *state, int64_t from_us, int64_t now_us) {
     const struct outage outage = system_state(state)->has_clients
-                                     ? state_write_outage(state, from_us - US_PER_S, now_us)
+                                     ? whole_write_outage(state, from_us - US_PER_S, now_us)
                                      : state->availability.last_down;
     return outage.from_us + outage.length_us > from_us ? outage.length_us : 0;
 }
