@@ -187,9 +187,12 @@ class PostgresServers(System):
     stop_signal = "SIGINT"
     remedies = Remedies(
         lost_on_restart="see `synchronous_commit` and `fsync`",
-        app_waits="Set tcp_user_timeout and connect_timeout.",
+        app_waits="Set tcp_user_timeout and connect_timeout, or without libpq the driver's "
+        "timeouts for queries and for connecting. A driver that knows one host of several needs "
+        "a proxy.",
         app_errors="Connect again after each failure. Of several hosts, name all with "
-        "target_session_attrs=read-write, or connect through a proxy (--set kinds=D=proxy).",
+        "target_session_attrs=read-write and begin with another each time, or connect through a "
+        "proxy (--set kinds=D=proxy).",
     )
     superuser = "postgres"
     password = ""

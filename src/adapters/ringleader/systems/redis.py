@@ -136,9 +136,9 @@ class Redis(RedisServers):
         split_brain="see `min-replicas-to-write`",
         downtime="for a quicker failover, see `down-after-milliseconds`",
         app_waits="Set timeouts for connecting and for each answer, and ask the Sentinels for the "
-        "master after each failure.",
-        app_errors="Ask the Sentinels for the master after each failure, or connect through a "
-        "proxy (--set kinds=D=proxy).",
+        "master after each failure. Skip a silent Sentinel without retries.",
+        app_errors="Ask the Sentinels for the master after each failure, skipping a silent one, "
+        "or connect through a proxy (--set kinds=D=proxy).",
     )
 
     sentinel = Option(True, "whether members run a Sentinel; monitors always do")
