@@ -100,10 +100,10 @@ def try_calls():
 
 
 def is_connected():
-    """It reaches C, and still has the permanent ARP entries of both other nodes and the outside client."""
+    """It reaches C, and still has the permanent ARP entries of both other nodes, the outside client and an application."""
     with socket.socket() as call:
         call.settimeout(0.2)
-        return call.connect_ex(("C", 7000)) == 0 and Path("/proc/net/arp").read_text().count(" 0x6 ") == 3
+        return call.connect_ex(("C", 7000)) == 0 and Path("/proc/net/arp").read_text().count(" 0x6 ") == 4
 
 
 RTMGRP_LINK, IFF_LOWER_UP = 1, 1 << 16

@@ -41,7 +41,7 @@ class AllSystems(unittest.TestCase):
         called = set()
         for play in HERE.glob("plays/*.ring"):
             text = play.read_text()
-            actions = SHIPPED[re.search(r" -- (\S+)", text)[1]].actions()
+            actions = SHIPPED[re.search(r" (?:--|--store) '?([a-z-]+)", text)[1]].actions()
             called |= {actions[name] for name in re.findall(r"^\S+ +call (\S+)", text, re.M)}
 
         for name, kind in SHIPPED.items():

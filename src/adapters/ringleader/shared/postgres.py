@@ -187,7 +187,7 @@ class PostgresServers(System):
     stop_signal = "SIGINT"
     remedies = Remedies(
         lost_on_restart="see `synchronous_commit` and `fsync`",
-        app_waits="Set tcp_user_timeout and connect_timeout, or without libpq the driver's "
+        app_waits="Set tcp_user_timeout and connect_timeout. Without libpq, set the driver's "
         "timeouts for queries and for connecting. A driver that knows one host of several needs "
         "a proxy.",
         app_errors="Connect again after each failure. Of several hosts, name all with "

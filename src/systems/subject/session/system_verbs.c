@@ -166,6 +166,7 @@ enum err system_verbs_configure(const struct system_file *file, struct system_co
     config->has_after_start = action_is_listed(once, VERB_AFTER_START);
     if (once[0] == '\0' && system_file_value(file, "actions").data[0] == '\0' &&
         system_file_value(file, "settings").data[0] == '\0' &&
+        system_file_value(file, "server").data[0] == '\0' &&
         system_file_value(file, "manager").data[0] == '\0')
         return ERR_NONE;
 
