@@ -200,11 +200,17 @@ static void replace_words(struct results *results, const struct campaign_run *ru
     results_add_lines(results, &entry->remarks, words.remarks.data);
     results_add_lines(results, &entry->advice, words.remedies.data);
 
+    /* No line is added twice.  That about the client is a note for all rows. */
+    struct text client = text_local(WORDS_BYTES);
+    header_add_client(&run->spec.header, &client);
     const char *all = entry->remarks;
+    results_add_lines(results, &all, client.data);
+    const size_t told_bytes = strlen(all);
+
     results_add_lines(results, &all, details.data);
     results_add_lines(results, &all, of_run);
     if (!results->lacks_memory)
-        entry->details = all + strlen(entry->remarks);
+        entry->details = all + told_bytes;
 }
 
 /* Notes, once for all rows, how far a pass can be trusted. */
@@ -241,7 +247,8 @@ struct entry *survey_entry_add(struct results *results, const struct campaign_ru
 
     if (entry->is_measured) {
         replace_words(results, run, entry);
-        note_client(results, run);
+        if (entry->summary.downtime_us != SUMMARY_UNMEASURED)
+            note_client(results, run);
         note_caveats(results, run);
         results_json_add_facts(results, entry, write_facts, run->own);
     }

@@ -66,9 +66,10 @@ static void describe_worst(const struct entry *worst, struct text *out) {
                   summary_cell(summary, SUMMARY_SPLIT_BRAIN).data);
     else if (worst->figure[SURVEY_FAILED_BY] == SURVEY_BY_APP ||
              (worst->exit == EXIT_HOLDS && summary->app.downtime_us > 0))
-        text_addf(out, "%s caused the longest downtime of your application, %s%s", fault,
+        text_addf(out, "%s caused the longest downtime of your application, %s%s%s", fault,
                   summary->app.goes_on ? "at least " : "",
-                  summary_time(summary->app.downtime_us).data);
+                  summary_time(summary->app.downtime_us).data,
+                  summary->app.is_busy ? SUMMARY_BUSY_MARK : "");
     else if (worst->cause == CAUSE_NOT_STARTED || worst->exit == EXIT_USAGE)
         text_add(out, worst->reason);
     else if (worst->exit != EXIT_HOLDS)
@@ -242,10 +243,21 @@ static void add_rows(const struct results *results, enum audience audience, stru
 
 /* ---- the whole ---- */
 
+/* A node stays down for as long as an application is waited for. */
+static bool may_last_longer(const struct results *results) {
+    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+        if (group.shown->summary.app.is_measured)
+            return true;
+    }
+
+    return false;
+}
+
 static void describe_setup(const struct results *results, struct text *out) {
     text_addf(out, "%s nodes", short_count((uint64_t)results->total[SURVEY_NODES]).data);
     if (results->total[SURVEY_FAULT_US] > 0)
-        text_addf(out, ", faults of %s", short_seconds(results->total[SURVEY_FAULT_US]).data);
+        text_addf(out, ", faults of %s%s", may_last_longer(results) ? "at least " : "",
+                  short_seconds(results->total[SURVEY_FAULT_US]).data);
 }
 
 static void add_runs(const struct results *results, struct document *out) {

@@ -40,7 +40,7 @@ static void start(struct requests *self, struct running_request *request, int64_
     self->next_us = now_us + OVERTAKE_US;
     if (pid < 0) {
         sys_close(&output);
-        self->report("refused ", "no process can be started");
+        self->report("refused ", "no process to run in");
         return;
     }
 
@@ -75,6 +75,7 @@ void requests_serve(struct requests *self, int64_t now_us) {
     }
 }
 
+/* Only the request's own words are quoted, which tells them from ours. */
 static void report_failure(const struct requests *self, const struct running_request *request,
                            int status) {
     char tail[TAIL_BYTES];
@@ -82,12 +83,11 @@ static void report_failure(const struct requests *self, const struct running_req
     const ssize_t length = redact_pread(request->output, tail, sizeof tail,
                                         bytes > TAIL_BYTES ? bytes - TAIL_BYTES : 0);
 
-    struct text words = text_local(WORDS_BYTES);
+    struct text words = text_local(WORDS_BYTES - 2);
     if (length > 0)
         process_log_exit_reason(tail, (size_t)length, &words);
-    if (words.length == 0)
-        text_addf(&words, "status %d", status);
-    self->report("refused ", words.data);
+    self->report("refused ",
+                 words.length > 0 ? text_temp("`%s`", words.data) : text_temp("status %d", status));
 }
 
 void requests_take_exit(struct requests *self, pid_t pid, int status, int64_t now_us) {

@@ -12,11 +12,15 @@
 #define NOTABLE_US (3 * US_PER_S) /* so much longer than the cluster's outage needs a reason */
 #define SLOW_GAP_US US_PER_S
 
-static void add_wait(const struct app_outage *outage, const struct trace_header *header,
-                     struct text *out) {
-    const struct app_evidence *seen = &outage->evidence;
-    text_addf(out, "%s on its connection to %s",
-              outage->is_overdue ? "It still waits" : "It waited", node_name(seen->awaited));
+/* Has the worst outage passed the limit, and not ended since? */
+static bool is_stuck(const struct app *app) {
+    return app_is_overdue(app) && app->last.from_us == app->worst.from_us;
+}
+
+static void add_wait(const struct app *app, const struct trace_header *header, struct text *out) {
+    const struct app_evidence *seen = &app->worst.evidence;
+    text_addf(out, "%s on its connection to %s", is_stuck(app) ? "It still waits" : "It waited",
+              node_name(seen->awaited));
 
     if (seen->awaits_old_leader)
         text_add(out, ", the old primary");
@@ -25,9 +29,8 @@ static void add_wait(const struct app_outage *outage, const struct trace_header 
     text_add_char(out, '.');
 }
 
-static void add_reason(const struct app_outage *outage, const struct trace_header *header,
-                       struct text *out) {
-    const struct app_evidence *seen = &outage->evidence;
+static void add_reason(const struct app *app, const struct trace_header *header, struct text *out) {
+    const struct app_evidence *seen = &app->worst.evidence;
     const bool waits = seen->awaited != NODE_NONE;
     if (!waits && seen->error[0] == '\0') {
         text_add(out,
@@ -36,12 +39,12 @@ static void add_reason(const struct app_outage *outage, const struct trace_heade
     }
 
     if (waits)
-        add_wait(outage, header, out);
+        add_wait(app, header, out);
     if (seen->error[0] != '\0')
         text_addf(out,
-                  seen->is_of_request ? "%sThe request %s failing with `%s`."
+                  seen->is_of_request ? "%sThe request %s failing with %s."
                                       : "%sIt %s printing `%s`.",
-                  waits ? " " : "", outage->is_overdue ? "keeps" : "kept", seen->error);
+                  waits ? " " : "", is_stuck(app) ? "keeps" : "kept", seen->error);
 
     const char *remedy = system_setup(header)->remedy[waits ? REMEDY_APP_WAITS : REMEDY_APP_ERRORS];
     if (remedy[0] != '\0')
@@ -71,7 +74,7 @@ void app_report_describe(const struct app *app, const struct trace_header *heade
             text_addf(out, "The cluster itself did not serve for %s.",
                       summary_time(worst->cluster_down_us).data);
         else
-            add_reason(worst, header, out);
+            add_reason(app, header, out);
         text_add_char(out, '\n');
     }
 
