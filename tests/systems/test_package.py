@@ -88,6 +88,18 @@ class Configuration(unittest.TestCase):
         system = configured("redis", "hz=3", main="hz 1\ninclude /etc/more\n", more="hz 2\ndir /x")
         self.assertEqual(list(map(str, system.server_lines())), ["hz 1", "hz 2", "hz 3"])
 
+    def test_an_obsolete_setting_is_left_to_the_server(self):
+        system = configured("mysql", file="[mysqld]\nmaster_info_repository=TABLE")
+        self.assertEqual(list(map(str, system.given())), ["master_info_repository=TABLE"])
+        with self.assertRaisesRegex(UsageError, "no node_id"):
+            configured("repmgr", file="cluster=c\nnode=1\nnode_name=one")
+
+    def test_our_defaults_are_dropped_or_listed(self):
+        self.assertEqual(configured("zookeeper", file="syncLimit=2").zoo_cfg, {"syncLimit": "2"})
+        head = description.head(configured("galera", file="[galera]\nwsrep_on=ON"))
+        self.assertIn("unset\tfile\tgcache.size", head)
+        self.assertNotIn("wsrep_on", head)
+
     def test_durations(self):
         self.assertEqual([seconds("1m30s"), seconds(500, 0.001), seconds("soon")], [90, 0.5, 0])
 

@@ -45,14 +45,18 @@ class Reason(Enum):
     PATH = "path"
     CERTIFICATE = "certificate"
     COMMAND = "command"
-    PROCESS = "process"  # how the server is run: as a daemon, by which user, with what log
-    ACCESS = "access"  # it would lock our clients out
+    PROCESS = "process"  # how the server is run: as a daemon, its user, log and sizes
+    ACCESS = "access"  # it would lock our clients or nodes out
+    SERVICE = "service"  # one beside the cluster, as for mail or metrics
+    INSTALLED = "installed"  # it needs a plugin, a locale or the like
+    UNSET = "unset"  # see System.list_defaults()
 
 
 @dataclass(frozen=True)
 class Rules:
     """The settings of one kind of file that tie it to the user's machines. They are given as
-    shell patterns with blanks between them, and case does not count. Nested names have dots."""
+    shell patterns with blanks between them, and case does not count. Nested names have dots.
+    A setting that is only obsolete has no place here: it is for the server to refuse it."""
 
     replaced: Mapping[Reason, str] = field(default_factory=dict)  # the system gives its own value
     left_out: Mapping[Reason, str] = field(default_factory=dict)  # unless `replaced` has them
@@ -120,9 +124,9 @@ class ConfigFile:
         try:
             tree = yaml.safe_load(self.text)
         except yaml.MarkedYAMLError as error:
-            raise self.error(
-                f"invalid YAML: {error.problem}", error.problem_mark.line + 1
-            ) from None
+            # A password that begins with * or ! would be quoted as an alias or a tag.
+            problem = re.sub(r"""(alias|tag|handle) ['"].*""", r"\1", str(error.problem))
+            raise self.error(f"invalid YAML: {problem}", error.problem_mark.line + 1) from None
         except (yaml.YAMLError, ValueError):
             raise self.error("invalid YAML") from None
 

@@ -4,14 +4,14 @@ import inspect
 import os
 import sys
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, NoReturn, TypeVar
 
 from ringleader import verbs
 from ringleader.client import Client
-from ringleader.config import read_files, secrets_in
+from ringleader.config import Reason, read_files, secrets_in
 from ringleader.errors import UsageError, wait_until
 from ringleader.library import Library
 from ringleader.options import Option, parse_words
@@ -122,6 +122,15 @@ class System(ABC):
             if not folder.is_absolute() or not folder.is_dir():
                 raise UsageError(f"invalid option programs={folder}: give a folder's whole path")
             os.environ["PATH"] = f"{folder}:{os.environ['PATH']}"
+
+    def list_defaults(self, names: Iterable[str], given: Iterable[str] = ()) -> None:
+        """Tells a user who has given files that these settings have values of ours in place of the
+        server's defaults, unless they are among `given`. It is for all that bear on the cluster."""
+        changed = (change.name for file in self.config_files for change in file.changes)
+        known = {*given, *changed, *self.overrides}
+        for name in names:
+            if self.config_files and name not in known:
+                self.config_files[0].replace(name, Reason.UNSET)
 
     # ---- on no node ----
 

@@ -1,4 +1,4 @@
-<cib crm_feature_set="3.19.0" validate-with="pacemaker-3.10" epoch="84" num_updates="3" admin_epoch="0" dc-uuid="12">
+<cib crm_feature_set="3.19.0" validate-with="pacemaker-3.9" epoch="84" num_updates="3" admin_epoch="0" dc-uuid="12">
   <configuration>
     <crm_config>
       <cluster_property_set id="cib-bootstrap-options">

@@ -14,12 +14,12 @@ from typing import Any
 from ringleader import Client, Failed, Library, Option, Refused, System, UsageError, action
 from ringleader.config import ConfigFile, Rules
 from ringleader.errors import attempt, wait_until
+from ringleader.formats.mysql import Setting, as_lines, files_of_this_node, kept, parse
 from ringleader.membership import become_spare, began_as, end_spare, spare_option
 from ringleader.network import Link
 from ringleader.node import NODE, NODE_DIR, RUN_DIR, write_lines
 from ringleader.process import output
 from ringleader.proxy import Proxy, http_check
-from ringleader.shared.mycnf import Setting, as_lines, files_of_this_node, kept, parse
 
 pymysql = Library("pymysql", errors=("Error",), title="PyMySQL")
 
@@ -212,7 +212,7 @@ class MysqlServers(System):
             "tmpdir": "/tmp",
             "report_host": NODE,
             "skip_name_resolve": "",
-            "max_connect_errors": 1_000_000,
+            **({} if self.config_files else {"max_connect_errors": 1_000_000}),
         }
         write_lines(DEFAULTS, ["[mysqld]", *as_lines(ours), *lines])
         return f"--defaults-file={DEFAULTS}"

@@ -14,6 +14,7 @@ from urllib.parse import quote
 from ringleader import Client, Failed, Library, Option, Refused, Remedies, Role, System, UsageError
 from ringleader.client import PrimaryClient
 from ringleader.errors import attempt
+from ringleader.formats.postgres import HBA_LINES, program, write_settings
 from ringleader.network import Link
 from ringleader.node import (
     MEMBERS,
@@ -28,7 +29,6 @@ from ringleader.node import (
 )
 from ringleader.process import Server, not_root, output
 from ringleader.proxy import proxies
-from ringleader.shared.postgres_config import HBA_LINES, program, write_settings
 
 psycopg2 = Library("psycopg2", errors=("Error",))
 

@@ -11,10 +11,10 @@ from pathlib import Path
 from ringleader import Client, Failed, Role, UsageError
 from ringleader.config import Reason, Rules
 from ringleader.errors import attempt, wait_until
+from ringleader.formats.mysql import as_lines
 from ringleader.network import Link
 from ringleader.node import MEMBERS, NODE, NODE_DIR, RUN_DIR, log, write_lines
 from ringleader.process import Server, output
-from ringleader.shared.mycnf import as_lines
 from ringleader.shared.mysql import (
     AS_ROOT,
     DATA,

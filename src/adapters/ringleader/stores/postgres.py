@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 
 from ringleader import Failed
 from ringleader.config import Reason, merged
+from ringleader.formats.postgres import parse_files, server_files
 from ringleader.node import NODE_DIR, log
 from ringleader.shared.postgres import DATA, SCHEMA, PostgresServers, create_login, psql
-from ringleader.shared.postgres_config import parse_files, server_files
 
 LOG_PREFIX = "%m [%p] %q%u@%d "
 MISSING = re.compile(r'\] (.+)@(.+?) FATAL:  (?:role|database) ".*" does not exist')

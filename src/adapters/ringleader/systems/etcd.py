@@ -3,7 +3,6 @@
 import json
 import os
 import re
-import shlex
 import shutil
 import socket
 import subprocess
@@ -11,8 +10,14 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from ringleader import Client, Failed, Library, Refused, Remedies, Role, System, UsageError, action
-from ringleader.config import ConfigFile, Reason, Rules, Tree, for_this_node, seconds, yaml
+from ringleader.config import Tree, for_this_node, seconds, yaml
 from ringleader.errors import attempt, wait_until
+from ringleader.formats.etcd import (
+    ELECTION_SETTINGS,
+    flags_in,
+    is_environment,
+    kept_settings,
+)
 from ringleader.membership import (
     become_spare,
     began_as,
@@ -36,7 +41,7 @@ from ringleader.node import (
     address_of,
     write_lines,
 )
-from ringleader.options import parse_words, typed
+from ringleader.options import typed
 from ringleader.process import Server, has_exited, output, start_again, stop_server
 from ringleader.shared.etcd import (
     CLIENT_PORT,
@@ -64,82 +69,7 @@ SNAPSHOT_VOTERS = SHARED_DIR / "snapshot-voters"
 FORCES_NEW_CLUSTER = Mark("force-new-cluster", RUN_DIR)
 
 ROLES = {"StateLeader": "leader", "StateFollower": "follower"}
-ELECTION_SETTINGS = ("heartbeat-interval", "election-timeout", "pre-vote")
 REFUSAL = r'error verifying flags, (.*)\. See|verify flags","error":"(.*)"| C \| \S+ (.*)'
-RULES = Rules(
-    replaced={
-        Reason.ADDRESS: "name listen-peer-urls listen-client-urls *advertise-*-urls",
-        Reason.PEERS: "initial-cluster initial-cluster-state",
-        Reason.PATH: "data-dir",
-        Reason.ACCESS: "enable-grpc-gateway",
-    },
-    left_out={
-        Reason.ADDRESS: "listen-* *distributed-tracing*",
-        Reason.PEERS: "discovery* force-new-cluster",
-        Reason.PATH: "wal-dir config-file",
-        Reason.CERTIFICATE: "*-transport-security *-file *cert-* *tls* cipher-suites",
-        Reason.PROCESS: "log-* debug enable-log-rotation *memory-mlock",
-        Reason.ACCESS: "host-whitelist",
-    },
-)
-
-
-def is_environment(file: ConfigFile) -> bool:
-    """Debian's file has nothing but comments."""
-    first = next((line for _, line in file.lines("#;")), "")
-    return bool(re.match(r"(export\s+)?\w+\s*=", first)) or not first
-
-
-def flags_in(words: Iterable[str]) -> dict[str, str]:
-    return {name: value or "true" for name, value in parse_words(words).items()}
-
-
-def parse_environment(file: ConfigFile) -> Tree:
-    """Returns the settings by the names of their flags."""
-    if not re.search("ETCD_|DAEMON_ARGS", file.text):
-        raise file.error("expected etcd's YAML, or lines ETCD_NAME=VALUE")
-
-    file.text = file.text.replace("\\\n", "")
-    settings: Tree = {}
-    for left, right in file.assignments("#;").items():
-        name = left.removeprefix("export").strip()
-        try:
-            value = " ".join(shlex.split(right, comments=True))
-        except ValueError:
-            raise file.error(f"the value of {name} lacks a closing quote") from None
-
-        if name in ("DAEMON_ARGS", "ETCD_OPTS"):
-            settings |= flags_in(value.split())
-        elif not name.startswith("ETCD_"):
-            file.leave_out(name, Reason.PROCESS)
-        elif value:
-            settings[name.removeprefix("ETCD_").lower().replace("_", "-")] = value
-    return settings
-
-
-def parse_yaml(file: ConfigFile) -> Tree:
-    """etcd ignores names that it does not know, and so would accept the file of any program."""
-    usual = "data-dir|listen-|initial-|advertise-|snapshot-|quota-|auto-compaction-"
-    if not re.search(rf"({usual}|{'|'.join(ELECTION_SETTINGS)})[\w-]*['\"]?\s*:", file.text):
-        raise file.error("expected etcd's YAML, or lines ETCD_NAME=VALUE")
-
-    settings = {str(name): value for name, value in file.yaml().items() if value is not None}
-    if not any(re.match(usual, name) or name in ELECTION_SETTINGS for name in settings):
-        raise file.error("etcd's settings have to be at the top level of this YAML")
-    return settings
-
-
-def kept_settings(file: ConfigFile) -> Tree:
-    settings = parse_environment(file) if is_environment(file) else parse_yaml(file)
-    if settings.get("proxy") in ("on", "readonly"):
-        raise file.error("this is the file of a proxy; give that of a member")
-    if "key=" in str(settings.get("auth-token")):
-        file.leave_out("auth-token", Reason.CERTIFICATE)
-        del settings["auth-token"]
-
-    no_secrets = ("auth-token", "initial-cluster-token")
-    tokens = {name: settings.pop(name) for name in no_secrets if name in settings}
-    return file.kept(settings, RULES) | tokens
 
 
 def environment(settings: Mapping[str, object]) -> dict[str, str]:

@@ -11,6 +11,7 @@ from pathlib import Path
 from ringleader import Client, Failed, Refused, Remedies, Role, UsageError, action
 from ringleader.config import ConfigFile, Reason, Rules, seconds
 from ringleader.errors import attempt, wait_until
+from ringleader.formats.mysql import Setting, as_lines, is_off, value_of
 from ringleader.membership import began_as, begin_as
 from ringleader.network import Link
 from ringleader.node import (
@@ -36,9 +37,9 @@ from ringleader.process import (
     start_again,
 )
 from ringleader.proxy import proxies
-from ringleader.shared.mycnf import Setting, as_lines, is_off, value_of
 from ringleader.shared.mysql import DATA, PORT, REFUSAL, MariadbClient, MysqlCluster, Session, order
 
+DEFAULTS = {"binlog_format": "row", "innodb_autoinc_lock_mode": 2, "wsrep_on": "on"}
 OPTIONS = "wsrep_provider_options"
 SHORT_OPTIONS = {
     "evs.suspect_timeout": "PT2S",
@@ -167,6 +168,8 @@ class Galera(MysqlCluster):
         # Galera demands that its timeouts fit each other, so ours are not mixed with a file's.
         is_short = SHORT and "evs." not in value_of(self.theirs, OPTIONS)
         self.provider_options = (SHORT_OPTIONS if is_short else {}) | self.given_options
+        self.list_defaults(DEFAULTS, (line.name for line in self.given()))
+        self.list_defaults(["gcache.size"], self.given_options)
 
     def adapt(self, file: ConfigFile, line: Setting) -> Iterable[Setting]:
         if line.name == OPTIONS:
@@ -199,9 +202,7 @@ class Galera(MysqlCluster):
 
     def _server_command(self) -> list[str]:
         ours = {
-            "binlog_format": "row",
-            "innodb_autoinc_lock_mode": 2,
-            "wsrep_on": "on",
+            **DEFAULTS,
             "wsrep_provider": "/usr/lib/galera/libgalera_smm.so",
             "wsrep_cluster_name": self.cluster_name,
             "wsrep_cluster_address": cluster_address(),

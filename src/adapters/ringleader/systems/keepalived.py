@@ -15,12 +15,12 @@ from functools import cached_property
 from ringleader import Failed, Remedies, Role, UsageError
 from ringleader.config import ConfigFile, Reason, for_this_node, seconds
 from ringleader.errors import wait_until
+from ringleader.formats.keepalived import Entry, instances, read
 from ringleader.node import NODE_DIR, NUMBER, RUN_DIR, SHORT, Mark, log, write_lines
 from ringleader.process import Server, has_exited, output, run_manager, server_pid
 from ringleader.shared import address
 from ringleader.shared.address import MovingAddress, has_address
 from ringleader.shared.address_service import ADDRESS
-from ringleader.systems._keepalived_conf import Entry, instances, read
 
 VRRP, VRRP_GROUP = 112, "224.0.0.18"
 ROUTER_ID_AT = 21  # the second byte after the IP header

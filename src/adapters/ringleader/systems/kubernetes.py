@@ -12,8 +12,9 @@ from pathlib import Path
 from typing import Any
 
 from ringleader import Client, Library, Refused, Remedies, Role, System, UsageError
-from ringleader.config import ConfigFile, Reason, Rules, Tree, for_this_node, merged, seconds, yaml
+from ringleader.config import Tree, for_this_node, merged, seconds, yaml
 from ringleader.errors import attempt, wait_until
+from ringleader.formats.kubernetes import RULES, scheduler_flags
 from ringleader.node import (
     ALONE,
     IP,
@@ -28,7 +29,6 @@ from ringleader.node import (
     Mark,
     write_lines,
 )
-from ringleader.options import parse_words
 from ringleader.process import Server, output, require
 from ringleader.shared.etcd import as_flags
 from ringleader.shared.http import ask_http
@@ -51,38 +51,12 @@ TLS.check_hostname, TLS.verify_mode = False, ssl.CERT_NONE
 
 SHORT_TIMEOUTS = {"leaseDuration": "3s", "renewDeadline": "2s", "retryPeriod": "0.5s"}
 REFUSAL = r'"command failed" err=(.*)|(?:^|\n)Error: (.*)'
-RULES = Rules(
-    replaced={
-        Reason.ADDRESS: "bind-address secure-port",
-        Reason.PATH: "kubeconfig config clientConnection.kubeconfig",
-        Reason.ACCESS: "authorization-always-allow-paths",
-    },
-    left_out={
-        Reason.ADDRESS: "master address port *BindAddress extenders",
-        Reason.CERTIFICATE: "tls-* cert-dir *-ca-file requestheader-*",
-        Reason.ACCESS: "authentication-* authorization-*",
-        Reason.PATH: "*-file write-config-to",
-        Reason.PROCESS: "log* profiles",  # a profile may name plugins of another build
-    },
-)
 
 
 def flag_of(field: str) -> str:
     """Returns the flag that stands for a field of leaderElection."""
     name = re.sub("[A-Z]", r"-\g<0>", field).lower()
     return name if field == "leaderElect" else f"leader-elect-{name}"
-
-
-def scheduler_flags(file: ConfigFile, pod: Tree) -> dict[str, str]:
-    try:
-        container = pod["spec"]["containers"][0]
-        program, *words = map(str, container["command"] + container.get("args", []))
-    except (LookupError, TypeError, ValueError):
-        program = ""
-
-    if not program.endswith("kube-scheduler"):
-        raise file.error("expected a KubeSchedulerConfiguration, or the Pod of kube-scheduler")
-    return {name: value or "true" for name, value in parse_words(words).items()}
 
 
 def ask(path: str, timeout_s: float = 1) -> Any:

@@ -1,17 +1,17 @@
 """A MongoDB replica set."""
 
 import json
-import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote, urlencode
 
 from ringleader import Client, Failed, Library, Remedies, Role, System, UsageError, action
-from ringleader.config import ConfigFile, Reason, Rules, Tree, for_this_node, seconds, yaml
+from ringleader.config import Tree, for_this_node, seconds, yaml
 from ringleader.errors import attempt, wait_until
+from ringleader.formats.mongodb import flattened, kept_settings
 from ringleader.membership import (
     become_spare,
     began_as,
@@ -72,51 +72,6 @@ SHORT_SETTINGS = {
     "heartbeatFrequencyMS": "1000",
     "connectTimeoutMS": "2000",
 }
-RULES = Rules(
-    replaced={
-        Reason.ADDRESS: "net.port* net.bindIp*",
-        Reason.PATH: "storage.dbPath systemLog.path systemLog.destination",
-        Reason.PROCESS: "*.cacheSize*",
-    },
-    left_out={
-        Reason.ADDRESS: "net.ipv6 net.http.*",
-        Reason.PEERS: "sharding.*",
-        Reason.CERTIFICATE: "net.tls.* net.ssl.* security.*encryption* security.kmip.* "
-        "security.vault.* setParameter.tls* setParameter.*ssl* setParameter.ocsp*",
-        Reason.PATH: "net.unixDomainSocket.* *Path",
-        Reason.PROCESS: "processManagement.* systemLog.* auditLog.* cloud.* snmp.*",
-        Reason.ACCESS: "security.*auth* security.keyFile security.cluster* security.ldap.* "
-        "security.sasl.* setParameter.*auth* setParameter.ldap*",
-    },
-)
-
-
-def flattened(tree: Tree, prefix: str = "") -> Iterator[tuple[str, Any]]:
-    for key, value in tree.items():
-        if isinstance(value, dict):
-            yield from flattened(value, f"{prefix}{key}.")
-        elif value != "":
-            yield f"{prefix}{key}", value
-
-
-def read_config(file: ConfigFile) -> Tree:
-    """Returns what stays of a mongod.conf, by names with dots."""
-    if re.search(r"(?mi)^(dbpath|replSet)\s*=", file.text):
-        raise file.error("this is the old format with lines NAME=VALUE; give the file as YAML")
-
-    file.yaml()  # checks it, but takes `off` for false, which mongod does not
-    settings = dict(flattened(yaml.load(file.text, yaml.BaseLoader)))
-    if odd := [name for name in settings if "." not in name]:
-        raise file.error(f"{odd[0]} is no section of a mongod.conf")
-    if "sharding.configDB" in settings:
-        raise file.error("this is a file of mongos; give that of a member of a replica set")
-
-    if "replication.replSet" in settings:
-        settings["replication.replSetName"] = settings.pop("replication.replSet")
-    if str(settings.get("storage.journal.enabled")).lower() == "true":
-        del settings["storage.journal.enabled"]  # since 6.1 it is always on, and this is refused
-        file.leave_out("storage.journal.enabled", Reason.PROCESS)
-    return file.kept(settings, RULES)
 
 
 def node_of(host: str) -> str:
@@ -201,11 +156,12 @@ class Mongodb(System):
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
-        files = [read_config(file) for file in self.config_files]
+        files = [kept_settings(file) for file in self.config_files]
         if len({str(file.get("replication.replSetName")) for file in files}) > 1:
             raise UsageError("the files do not have the same replication.replSetName")
 
         theirs: Tree = for_this_node(files, {})
+        self.list_defaults(["replication.replSetName"], theirs)
         given = DEFAULTS | (SHORT_SETTINGS if SHORT else {}) | theirs | self.overrides
         self.set_name = str(given["replication.replSetName"])
         self.set_settings = {name: typed(given.pop(name)) for name in SET_SETTINGS if name in given}

@@ -9,6 +9,7 @@ from ringleader import Client, Failed, Option, Refused, Remedies, Role, action
 from ringleader.client import PrimaryClient
 from ringleader.config import Reason, Rules, seconds
 from ringleader.errors import attempt, failures, wait_until
+from ringleader.formats.mysql import as_lines, is_off, value_of
 from ringleader.membership import began_as, begin_as, successor
 from ringleader.network import Link
 from ringleader.node import (
@@ -27,7 +28,6 @@ from ringleader.node import (
 )
 from ringleader.process import Process, Server, output
 from ringleader.proxy import proxies
-from ringleader.shared.mycnf import as_lines, is_off, value_of
 from ringleader.shared.mysql import (
     AS_ROOT,
     DATA,
@@ -44,6 +44,11 @@ from ringleader.shared.mysql import (
 XCOM_PORT = 33061
 EXPEL_TIMEOUT = "group_replication_member_expel_timeout"
 MEMBERS_TABLE = "performance_schema.replication_group_members"
+DEFAULTS = {
+    "gtid_mode": "on",
+    "enforce_gtid_consistency": "on",
+    "group_replication_group_name": "aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa",
+}
 
 EMPTY_DATA = SHARED_DIR / "empty-data"
 JOINED = Mark("joined", NODE_DIR)  # from then on the server can join the group by itself
@@ -199,10 +204,7 @@ class Mysql(MysqlCluster):
         },
         left_out={
             Reason.PEERS: "group_replication_force_members",
-            # Most files for MySQL 5.7 and 8.0 have some of these, which later releases refuse.
-            Reason.PROCESS: "*_info_repository transaction_write_set_extraction *_parallel_type "
-            "binlog_transaction_dependency_tracking expire_logs_days query_cache_* skip_host_cache",
-            Reason.ACCESS: "*authentication_* mysql_native_password",
+            Reason.ACCESS: "authentication_*",
         },
     )
 
@@ -217,6 +219,7 @@ class Mysql(MysqlCluster):
         self._local = Link(Member, [NODE])
 
         given = self.given()
+        self.list_defaults(DEFAULTS, (line.name for line in given))
         self.has_many_leaders = is_off(value_of(given, "group_replication_single_primary_mode"))
         stack = value_of(given, "group_replication_communication_stack")
         self.group_port = PORT if stack.lower() == "mysql" else XCOM_PORT
@@ -241,10 +244,8 @@ class Mysql(MysqlCluster):
         ours = {
             "mysqlx": 0,
             "server_id": NUMBER,
-            "gtid_mode": "on",
-            "enforce_gtid_consistency": "on",
+            **DEFAULTS,
             "plugin_load_add": "group_replication.so",
-            "group_replication_group_name": "aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa",
             "group_replication_local_address": self._addresses([NODE]),
             "group_replication_group_seeds": self._addresses(began_as("member", "spare")),
             "group_replication_recovery_get_public_key": "on",

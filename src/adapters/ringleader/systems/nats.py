@@ -15,14 +15,14 @@ from urllib.parse import quote
 from ringleader import Client, Failed, Option, Refused, Remedies, Role, System, action
 from ringleader.config import Tree, for_this_node, merged
 from ringleader.errors import attempt, wait_until
+from ringleader.formats.blocks import Bare
+from ringleader.formats.nats import Logins, parse_files, rendered_lines
 from ringleader.membership import become_spare, began_as, begin_as, end_spare, spare_option
 from ringleader.network import Link
 from ringleader.node import HOME, NODE, NODE_DIR, RUN_DIR, Mark, log, write_lines
 from ringleader.options import typed, with_prefix
 from ringleader.process import Server, output, server_pid
-from ringleader.shared.blocks import Bare
 from ringleader.shared.http import ask_http
-from ringleader.systems._nats_config import Logins, parse_files, rendered_lines
 
 PORT = 4222
 ROUTE_PORT = 6222

@@ -16,6 +16,8 @@ from xml.etree import ElementTree
 from ringleader import Failed, Refused, Remedies, Role, UsageError, action
 from ringleader.config import ConfigFile, for_this_node, seconds
 from ringleader.errors import attempt, wait_until
+from ringleader.formats import corosync as corosync_conf
+from ringleader.formats.pacemaker import DEFAULT_FILE, FENCE_AGENT, Cib, is_true, pairs
 from ringleader.membership import begin_as, require_same
 from ringleader.node import (
     KIND,
@@ -33,9 +35,7 @@ from ringleader.options import with_prefix
 from ringleader.process import Process, Server, has_exited, output, require, start_again
 from ringleader.shared import address
 from ringleader.shared.address import MovingAddress, has_address
-from ringleader.systems import _corosync_conf as corosync_conf
 from ringleader.systems import _pacemaker_fence as fence_agent
-from ringleader.systems._pacemaker_cib import DEFAULT_FILE, FENCE_AGENT, Cib, is_true, pairs
 
 WITNESSES = [node for node in NODES if node not in MEMBERS]
 COROSYNC_FILE = NODE_DIR / "corosync.conf"
@@ -228,6 +228,8 @@ class Pacemaker(MovingAddress):
         self.corosync = self._corosync_settings()
         self.has_device = bool(with_prefix(self.corosync, "quorum.device."))
         self._has_joined = False
+        if len(corosyncs) == len(self.config_files):  # the CIB is ours
+            self.list_defaults(self.cib.properties())
 
         names = self._their_names()
         votes = self.theirs.settings.get("quorum.expected_votes", "")
@@ -262,6 +264,7 @@ class Pacemaker(MovingAddress):
                 ours["quorum.device.votes"] = "1"
         elif len(MEMBERS) == 2 and not self.theirs.settings:
             ours["quorum.two_node"] = "1"
+        self.list_defaults((name for name in ours if name.startswith("quorum.")), given)
         return ours | given | COROSYNC_PROCESS
 
     def _their_names(self) -> list[str]:

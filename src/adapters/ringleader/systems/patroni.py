@@ -15,6 +15,21 @@ from typing import Any
 from ringleader import Failed, Library, Option, Refused, Role, UsageError, action
 from ringleader.config import Tree, for_this_node, merged, yaml
 from ringleader.errors import wait_until
+from ringleader.formats.patroni import (
+    TIMEOUTS,
+    as_flags,
+    at,
+    is_yaml,
+    read_config,
+    read_overrides,
+)
+from ringleader.formats.postgres import (
+    HBA_LINES,
+    is_on,
+    parse_files,
+    program,
+    server_files,
+)
 from ringleader.membership import (
     become_spare,
     began_as,
@@ -51,21 +66,6 @@ from ringleader.shared.postgres import (
     psycopg2,
     remove_stale_lock,
 )
-from ringleader.shared.postgres_config import (
-    HBA_LINES,
-    is_on,
-    parse_files,
-    program,
-    server_files,
-)
-from ringleader.systems._patroni_config import (
-    TIMEOUTS,
-    as_flags,
-    at,
-    is_yaml,
-    read_config,
-    read_overrides,
-)
 
 API_PORT = 8008
 WATCHDOG_DEVICE = RUN_DIR / "watchdog"
@@ -81,6 +81,7 @@ DEBIAN_SETTINGS = {
     "check_timeline": True,
     "postgresql": {"use_pg_rewind": True, "remove_data_directory_on_rewind_failure": True},
 }
+QUICK_COPY = {"no-sync": True, "checkpoint": "fast"}
 SHORT_TIMEOUTS = {"ttl": 5, "loop_wait": 1, "retry_timeout": 2}
 SHORT_PARAMETERS = {"wal_retrieve_retry_interval": "1s"}
 REPORTED = (
@@ -210,7 +211,7 @@ class Patroni(PostgresCluster):
         yaml_files = list(filter(is_yaml, self.config_files))
         others = [file for file in self.config_files if file not in yaml_files]
         self.postgresql_conf = merged(*server_files(parse_files(others)))
-        members, dynamic = read_config(yaml_files) if yaml_files else ([], DEBIAN_SETTINGS)
+        members, dynamic = read_config(yaml_files) if self.config_files else ([], DEBIAN_SETTINGS)
         if members and all(has_tag(member, "nofailover") for member in members):
             raise UsageError("with the tag nofailover no node may lead: add the others' files")
 
@@ -221,6 +222,9 @@ class Patroni(PostgresCluster):
         base = {**short, "postgresql": {"parameters": parameters}}
         self.dynamic = merged(base, dynamic, self.dynamic_overrides)
         self.member = merged(LOCAL_DEFAULTS, for_this_node(members, {}), local_overrides)
+        given = merged(self.dynamic, self.member)
+        names = (f"postgresql.basebackup.{flag}" for flag in QUICK_COPY)
+        self.list_defaults(name for name in names if at(given, name) is None)
 
         self.superuser = at(self.member, "postgresql.authentication.superuser.username")
         self.password = at(self.member, "postgresql.authentication.superuser.password", "")
@@ -264,7 +268,7 @@ class Patroni(PostgresCluster):
 
     def _postgresql(self) -> Tree:
         given = merged(self.dynamic, self.member)["postgresql"]
-        basebackup = {"no-sync": True, "checkpoint": "fast", **given.get("basebackup", {})}
+        basebackup = {**QUICK_COPY, **given.get("basebackup", {})}
         replicator = at(given, "authentication.replication.username", "replicator")
         return {
             "listen": f"0.0.0.0:{PORT}",

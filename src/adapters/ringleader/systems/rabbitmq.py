@@ -11,8 +11,9 @@ from typing import Any, NoReturn
 from urllib.parse import quote
 
 from ringleader import Client, Failed, Library, Option, Refused, Remedies, Role, System, action
-from ringleader.config import ConfigFile, Reason, Rules, merged, seconds
+from ringleader.config import merged, seconds
 from ringleader.errors import failures, reason_of, wait_until
+from ringleader.formats.rabbitmq import kept_settings
 from ringleader.membership import began_as, begin_as, end_spare, spare_option, successor
 from ringleader.network import Link
 from ringleader.node import (
@@ -40,23 +41,6 @@ STUCK_S = 2
 POLL_INTERVAL = "raft.adaptive_failure_detector.poll_interval"
 SHORT_SETTINGS = {POLL_INTERVAL: 1000, "net_ticktime": 8}
 REFUSAL = r"\[error\] <[\d.]+> +((?:You've tried to set|- ).*)"
-RULES = Rules(
-    replaced={
-        Reason.ADDRESS: "listeners.tcp*",
-        Reason.PEERS: "cluster_formation.*",
-        Reason.PROCESS: "log.*",
-        Reason.ACCESS: "loopback_users*",
-    },
-    left_out={
-        Reason.CERTIFICATE: "*ssl* trust_store.*",
-        Reason.PATH: "*load_definitions definitions.* *data_dir",
-        # No plugin is enabled, so none listens.
-        Reason.ADDRESS: "distribution.listener.* management* prometheus.* mqtt.* stomp.* web_* "
-        "stream.* proxy_protocol",
-        Reason.ACCESS: "auth_* default_permissions.*",
-        Reason.PROCESS: "disk_free_limit.* total_memory_available_override_value",
-    },
-)
 
 # Does what `rabbitmqctl eval` does, without starting an Erlang for each question.
 EVALUATOR_PORT = 5600
@@ -125,18 +109,6 @@ def within(timeout_s: float) -> Iterator[None]:
         signal.setitimer(signal.ITIMER_REAL, 0)
 
 
-def read_config(file: ConfigFile) -> Mapping[str, str]:
-    for number, line in file.lines("#%"):
-        if line.startswith("["):
-            raise file.error("Erlang terms cannot be read: give rabbitmq.conf", number)
-
-    settings = {
-        name: value if value.startswith("'") else value.partition("#")[0].strip()
-        for name, value in file.assignments().items()
-    }
-    return file.kept(settings, RULES)
-
-
 class RabbitMQ(System):
     """RabbitMQ with one quorum queue, and no plugins. A proxy runs HAProxy, which only connects.
 
@@ -183,7 +155,7 @@ class RabbitMQ(System):
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
-        theirs = map(read_config, self.config_files)
+        theirs = map(kept_settings, self.config_files)
         self.conf = merged(SHORT_SETTINGS if SHORT else {}, *theirs, self.overrides)
         self._leaderless_s = self._progress_s = time.monotonic()
         self._committed = ""

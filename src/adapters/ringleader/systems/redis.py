@@ -10,6 +10,7 @@ from ringleader import Client, Failed, Option, Refused, Remedies, Role, UsageErr
 from ringleader.client import Connection, PrimaryClient
 from ringleader.config import ConfigFile, Reason, for_this_node, seconds
 from ringleader.errors import attempt, wait_until
+from ringleader.formats.redis import Directive, directives, is_for_sentinel, value_of
 from ringleader.membership import (
     become_spare,
     began_as,
@@ -43,12 +44,8 @@ from ringleader.shared.redis import (
     PORT,
     REFUSAL,
     USER,
-    Directive,
     RedisServers,
-    directives,
-    is_for_sentinel,
     redis,
-    value_of,
 )
 
 SENTINEL_PORT = 26379

@@ -7,6 +7,7 @@ from ringleader import Client, Failed, Option, Refused, Remedies, Role, UsageErr
 from ringleader.client import Connection, PrimaryClient
 from ringleader.config import seconds
 from ringleader.errors import attempt, wait_until
+from ringleader.formats.redis import Directive, directives, is_for_sentinel, value_of
 from ringleader.membership import began_as, begin_as, end_spare, spare_option, successor
 from ringleader.node import (
     HOME,
@@ -23,11 +24,7 @@ from ringleader.process import Server
 from ringleader.shared.redis import (
     PORT,
     REFUSAL,
-    Directive,
     RedisServers,
-    directives,
-    is_for_sentinel,
-    value_of,
 )
 
 BUS_PORT = 16379
@@ -67,8 +64,9 @@ class RedisCluster(RedisServers):
     """A Redis Cluster, of which one shard is measured.
 
     The first three nodes are masters, and the others are replicas. A begins with all slots but one
-    for each other master. A server that exits is started again after a second. Unless a setting
-    says otherwise, cluster-require-full-coverage is off while a shard has no replica.
+    for each other master. A server that exits is started again after a second. Without a
+    redis.conf, cluster-require-full-coverage is off while a shard has no replica. With one, the
+    loss of such a shard stops all others by default: `-n 6` and replicas=spread give each one.
 
     Our client writes to one slot. After a failure it asks its own node for that slot's master.
 
@@ -121,6 +119,7 @@ class RedisCluster(RedisServers):
                 raise file.error(
                     f"this is for no cluster, but for the system {self.product.lower()}"
                 )
+        self.list_defaults(["cluster-enabled"], (line.name for line in self.theirs))
 
     def failover_s(self) -> float:
         timeout = value_of(self.server_lines(), "cluster-node-timeout") or 15_000
@@ -165,9 +164,10 @@ class RedisCluster(RedisServers):
             write_lines(NODE_DIR / "nodes.conf", self._first_table(members))
 
         all_have_replicas = self.replicas == "spread" and len(members) >= 2 * self.shards
+        keeps_default = all_have_replicas or self.config_files
         lines = [
             "cluster-enabled yes",
-            f"cluster-require-full-coverage {'yes' if all_have_replicas else 'no'}",
+            *([] if keeps_default else ["cluster-require-full-coverage no"]),
             *self.server_lines(),
             *self.listening_lines(PORT),
         ]

@@ -12,8 +12,17 @@ from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from ringleader import Failed, Refused, Role, UsageError, action
-from ringleader.config import ConfigFile, Reason, Rules, Tree, for_this_node, merged, seconds
+from ringleader.config import ConfigFile, for_this_node, merged, seconds
 from ringleader.errors import attempt, wait_until
+from ringleader.formats.postgres import (
+    is_on,
+    libraries_in,
+    parse_files,
+    program,
+    server_files,
+    write_settings,
+)
+from ringleader.formats.repmgr import kept_settings, with_parsed_conninfo
 from ringleader.membership import began_as, begin_as, successor
 from ringleader.node import KIND, MEMBERS, NODE, NODES, NUMBER, RUN_DIR, SHORT, WAS_READY, Mark, log
 from ringleader.options import with_prefix
@@ -27,14 +36,6 @@ from ringleader.shared.postgres import (
     create_login,
     psycopg2,
     unprivileged,
-)
-from ringleader.shared.postgres_config import (
-    is_on,
-    libraries_in,
-    parse_files,
-    program,
-    server_files,
-    write_settings,
 )
 from ringleader.systems import _remote_shell as remote_shell
 
@@ -54,32 +55,6 @@ WITHOUT_FILE = {"failover": "automatic", "conninfo": {"connect_timeout": 2}}
 PARAMETERS_WITHOUT_FILE = {"wal_log_hints": "on", "wal_keep_size": "64MB"}
 REPORTED = ("failover", *SHORT_SETTINGS, "primary_visibility_consensus")
 OWN_NAMES = {"node_id", "node_name", *REPORTED}  # by which a repmgr.conf is known
-
-RULES = Rules(
-    replaced={
-        Reason.ADDRESS: "conninfo.host* conninfo.port",
-        Reason.PEERS: "node_id node_name",
-        Reason.PATH: "data_directory *_bindir pg_basebackup_options",
-        Reason.COMMAND: "promote_command follow_command service_*_command ssh_options",
-    },
-    left_out={
-        Reason.PEERS: "barman_* pg_backupapi_* conninfo.service",
-        Reason.PATH: "config_directory *file tablespace_mapping include*",
-        Reason.CERTIFICATE: "conninfo.ssl* conninfo.gss* conninfo.channel_binding",
-        Reason.COMMAND: "*_command pg_ctl_options rsync_options",
-        Reason.PROCESS: "log_facility log_level",
-        Reason.ACCESS: "conninfo.password use_primary_conninfo_password",
-    },
-)
-
-
-def with_parsed_conninfo(file: ConfigFile, settings: Mapping[str, str]) -> Tree:
-    if "conninfo" not in settings:
-        return dict(settings)
-    try:
-        return {**settings, "conninfo": psycopg2.extensions.parse_dsn(settings["conninfo"])}
-    except (psycopg2.Error, UnicodeError):
-        raise file.error("conninfo is no connection string") from None
 
 
 def id_of(node: str) -> int:
@@ -185,7 +160,7 @@ class Repmgr(PostgresCluster):
         managers, servers = [], []
         for file, settings in parse_files(self.config_files):
             if settings.keys() & OWN_NAMES:
-                managers.append(file.kept(with_parsed_conninfo(file, settings), RULES))
+                managers.append(kept_settings(file, settings))
             else:
                 servers.append((file, settings))
 
@@ -200,10 +175,11 @@ class Repmgr(PostgresCluster):
         self.login.setdefault("dbname", self.login["user"])
         self.login.pop("host", None)
 
-        for file, settings in servers:
-            if "repmgr" not in settings.get("shared_preload_libraries", "repmgr"):
-                file.replace("shared_preload_libraries", Reason.PROCESS)
+        self.list_defaults(["promote_command", "follow_command"] if managers else WITHOUT_FILE)
+        self.list_defaults([] if servers else PARAMETERS_WITHOUT_FILE, self.parameter_overrides)
         libraries = libraries_in(self.parameters.get("shared_preload_libraries", ""))
+        if servers and "repmgr" not in libraries:
+            self.list_defaults(["shared_preload_libraries repmgr"])
         self.parameters["shared_preload_libraries"] = ",".join([*libraries, "repmgr"])
 
     def version(self) -> str:

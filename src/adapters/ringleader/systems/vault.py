@@ -13,8 +13,9 @@ from typing import Any
 
 from ringleader import Client, Failed, Option, Refused, Remedies, Role, System, UsageError, action
 from ringleader.client import PrimaryClient
-from ringleader.config import ConfigFile, Reason, Rules, Tree, for_this_node, merged, seconds
+from ringleader.config import Tree, for_this_node, merged, seconds
 from ringleader.errors import attempt, wait_until
+from ringleader.formats.vault import kept_settings
 from ringleader.membership import become_spare, began_as, begin_as, end_spare, spare_option
 from ringleader.network import listens
 from ringleader.node import (
@@ -31,11 +32,10 @@ from ringleader.node import (
     log,
     write_lines,
 )
-from ringleader.options import typed, with_prefix
+from ringleader.options import with_prefix
 from ringleader.process import RESTART_RULES, Process, Server, output, start_again, stop_server
 from ringleader.proxy import Proxy, http_check, proxies
 from ringleader.shared import etcd
-from ringleader.shared.blocks import Bare, Block, parse_blocks
 from ringleader.shared.http import HttpError, ask_http
 
 PORT = 8200
@@ -59,57 +59,6 @@ SHORT_RAFT = {
 SHORT_AUTOPILOT = {"server_stabilization_time": "1s"}  # until a new node may vote
 STORAGE_TIMEOUTS = (*SHORT_RAFT, "session_ttl", "lock_wait_time", "lock_timeout")
 REFUSAL = r"(?m)^([Ee]rror .*?)(?: from /run/vault.json)?(?::\s+(.*(?:\n\t.*)*))?$"
-RULES = Rules(
-    replaced={
-        Reason.ADDRESS: "api_addr cluster_addr listener.tcp.*address storage.*.address *.node_id",
-        Reason.PEERS: "storage.raft.retry_join",
-        Reason.PATH: "storage.raft.path",
-        Reason.CERTIFICATE: "listener.tcp.tls_disable",
-        Reason.PROCESS: "disable_mlock",
-    },
-    left_out={
-        Reason.ADDRESS: "storage.*_addr storage.*.service_address storage.*.discovery_srv* "
-        "service_registration reporting cloud telemetry.*_addr* telemetry.circonus* "
-        "telemetry.stackdriver*",
-        Reason.PATH: "listener.unix plugin_directory plugin_tmpdir license_path",
-        Reason.CERTIFICATE: "*.tls_* storage.*.scheme seal hsm kms_library entropy",
-        Reason.PROCESS: "pid_file log_file log_rotate_* log_format log_level plugin_file_*",
-        Reason.ACCESS: "*.proxy_protocol_* *.x_forwarded_for_* *.redact_addresses "
-        "*.chroot_namespace storage.*.token storage.*.username storage.*.password",
-    },
-    secrets="*.pin",
-)
-
-
-def as_tree(value: Any) -> Any:
-    """Merges stanzas of the same name, which JSON may also have in a list."""
-    if isinstance(value, Block):
-        return merged(*({name: as_tree(one)} for name, one in value))
-    if not isinstance(value, list):
-        return typed(value) if isinstance(value, Bare) else value
-
-    values = [as_tree(one) for one in value]
-    return merged(*values) if values and all(isinstance(one, dict) for one in values) else values
-
-
-def kept_settings(file: ConfigFile) -> Tree:
-    tree = as_tree(parse_blocks(file))
-    if "backend" in tree:  # its older name
-        tree["storage"] = tree.pop("backend")
-    if tree.keys() & {"ha_storage", "ha_backend"}:
-        raise file.error("ha_storage cannot be run here, only the storage raft, consul or etcd")
-
-    storages = tree.get("storage", {})
-    if not isinstance(storages, dict) or not all(
-        isinstance(one, dict) for one in storages.values()
-    ):
-        raise file.error('expected storage "TYPE" { ... }')
-    for kind, parameters in storages.items():
-        if kind != "raft" and kind not in STORAGE_PORTS:
-            raise file.error(f"a cluster here needs the storage raft, consul or etcd, not {kind}")
-        if kind == "etcd" and str(parameters.get("ha_enabled")).lower() not in ("true", "1"):
-            raise file.error("without ha_enabled, Vault has no failover on etcd")
-    return file.kept(tree, RULES)
 
 
 def url_of(host: str) -> str:
@@ -310,14 +259,15 @@ class Vault(System):
             SHORT_AUTOPILOT if is_short else {}, with_prefix(self.overrides, "autopilot.")
         )
         self._unsealer = Thread()
+        if self.unsealing == "auto":  # without that stanza, their nodes stay sealed after a restart
+            self.list_defaults(["seal"])
 
     def version(self) -> str:
         return "Vault " + output("vault", "version").split()[1].strip("v,")
 
     def failover_s(self) -> float:
-        if (
-            self.storage == "consul"
-        ):  # a session lasts up to twice its time; then comes a lock delay
+        if self.storage == "consul":
+            # A session lasts up to twice its time; then comes a lock delay.
             return 2 * seconds(self.parameters.get("session_ttl", 15)) + 15
         if self.storage == "etcd":
             return seconds(self.parameters.get("lock_timeout", 15)) + 5
@@ -432,7 +382,7 @@ class Vault(System):
 
     def given_settings(self) -> Mapping[str, object]:
         given = {name: value for name, value in self.parameters.items() if name in STORAGE_TIMEOUTS}
-        return {"unseal": self.unsealing, **given, **self.overrides}
+        return given | self.overrides
 
     def client(self) -> Client:
         return PrimaryClient(lambda host: Api(host, self.client_timeout_s), proxies() or NEAREST)

@@ -19,8 +19,9 @@ from ringleader import (
     UsageError,
     action,
 )
-from ringleader.config import Reason, Rules, for_this_node, seconds
+from ringleader.config import for_this_node, seconds
 from ringleader.errors import add_failure, attempt, wait_until
+from ringleader.formats.zookeeper import kept_settings
 from ringleader.membership import begin_as, end_spare, require_spare, spare_option
 from ringleader.node import (
     ALONE,
@@ -61,7 +62,8 @@ JAVA = [
 ]
 REFUSAL = r"(?s:.*)(?:Caused by: |\n)(?:\w+[.$])+(\w+Exception: .*)"  # the innermost cause
 
-DEFAULTS = {"tickTime": 2000, "initLimit": 10, "syncLimit": 5}
+DEFAULTS = {"tickTime": 2000, "initLimit": 10, "syncLimit": 5}  # without a file
+SERVER_TICK_MS = 3000
 SHORT_SETTINGS = {
     "tickTime": 400,
     "cnxTimeout": 1000,
@@ -69,23 +71,6 @@ SHORT_SETTINGS = {
     "maxSessionTimeout": 40_000,  # it is 20 ticks, and short ones must not shorten any session
 }
 REPORTED = (*DEFAULTS, "minSessionTimeout", "maxSessionTimeout", "forceSync")
-RULES = Rules(
-    replaced={
-        Reason.ADDRESS: "clientPort admin.enableServer",
-        Reason.PEERS: "server.* dynamicConfigFile standaloneEnabled",
-        Reason.PATH: "dataDir dataLogDir",
-        Reason.ACCESS: "4lw.commands.whitelist",
-    },
-    left_out={
-        Reason.ADDRESS: "clientPortAddress admin.* metricsProvider.* observerMasterPort",
-        Reason.PEERS: "peerType group.* weight.* version",
-        Reason.PATH: "oraclePath traceFile",
-        Reason.CERTIFICATE: "*ssl* secureClientPort* *portUnification",
-        Reason.ACCESS: "authProvider.* *sasl* quorum.auth.* kerberos.* enforce.auth.* "
-        "requireClientAuthScheme",
-    },
-    secrets="*superDigest",
-)
 
 MEMBERS_HAVE_CHANGED = Mark("members-have-changed")
 
@@ -201,15 +186,16 @@ class ZooKeeper(System):
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
-        files = [file.kept(file.assignments("#!"), RULES) for file in self.config_files]
+        files = [kept_settings(file) for file in self.config_files]
         self.zoo_cfg: dict[str, object] = {
-            **DEFAULTS,
+            **({} if any(files) else DEFAULTS),
             **(SHORT_SETTINGS if SHORT and not ALONE else {}),
             **for_this_node([settings for settings in files if settings], {}),
             **self.overrides,
         }
         self.observes = self.zoo_cfg.get("peerType") == "observer"
         self.is_dynamic = self.zoo_cfg.get("reconfigEnabled") == "true"
+        self.list_defaults(["skipACL"] if self.is_dynamic else [], self.zoo_cfg)
 
     def version(self) -> str:
         require("java")
@@ -218,8 +204,8 @@ class ZooKeeper(System):
         raise Failed("ZooKeeper is missing")
 
     def failover_s(self) -> float:
-        tick_s = seconds(self.zoo_cfg["tickTime"], unit_s=0.001)
-        return seconds(self.zoo_cfg["syncLimit"], unit_s=tick_s) + 2
+        tick_s = seconds(self.zoo_cfg.get("tickTime", SERVER_TICK_MS), unit_s=0.001)
+        return seconds(self.zoo_cfg.get("syncLimit"), unit_s=tick_s) + 2
 
     def variables(self) -> Mapping[str, str]:
         names = "ZOOKEEPER_HOSTS", "ZOOKEEPER_CONNECT", "ZK_HOSTS"
@@ -243,9 +229,8 @@ class ZooKeeper(System):
 
     def _write_files(self) -> None:
         settings = {
-            **(
-                {"skipACL": "yes"} if self.is_dynamic else {}
-            ),  # or only a superuser may reconfigure
+            # Otherwise only a superuser may reconfigure.
+            **({"skipACL": "yes"} if self.is_dynamic else {}),
             **self.zoo_cfg,
             "dataDir": NODE_DIR,
             "clientPort": CLIENT_PORT,

@@ -91,13 +91,16 @@ void configuration_describe(const struct ended_run *run, struct text *out) {
 
 static const char *explain_reason(const char *reason) {
     static const char *const reasons[][2] = {
-        { "address", "The nodes had addresses and ports of their own." },
-        { "peers", "The cluster consisted of the test's nodes." },
-        { "path", "All files lay in the folders of the run." },
+        { "address", "The nodes had their own names, network and ports." },
+        { "peers", "The test's nodes formed one new cluster of their own." },
+        { "path", "Only the files and folders of the run were used." },
         { "certificate", "The certificates and keys of other machines were not used." },
         { "command", "A command that was written for other machines could do harm." },
-        { "process", "The test bench ran the process, and collected its log." },
-        { "access", "The test's clients had to be able to log in." },
+        { "process", "The test bench chose what ran, with which user, log, priority and room." },
+        { "access", "The test's clients and nodes needed full access." },
+        { "service", "Services beside the cluster, as for mail or metrics, were not run." },
+        { "installed", "The plugins, locales and time zones of other machines were not used." },
+        { "unset", "No file had it, and the test bench's value replaced the server's default." },
     };
     for (size_t i = 0; i < COUNT_OF(reasons); i++) {
         if (text_equal(reason, reasons[i][0]))

@@ -22,7 +22,7 @@ RULES = Rules(
         "*.ringnumber totem.nodeid totem.rrp_* totem.netmtu totem.knet_mtu nozzle",
         Reason.CERTIFICATE: "totem.secauth totem.crypto_* totem.key* *.nss_db_dir",
         Reason.COMMAND: "quorum.device.heuristics.*",
-        Reason.PROCESS: "resources service aisexec amf uidgid qb",
+        Reason.PROCESS: "resources uidgid qb",
     },
     secrets="totem.key",
 )

@@ -6,8 +6,8 @@ from typing import Any
 
 from ringleader import UsageError
 from ringleader.config import ConfigFile, Reason, Rules, Tree, merged, yaml
+from ringleader.formats.postgres import is_on, kept_parameters
 from ringleader.node import MEMBERS
-from ringleader.shared.postgres_config import is_on, kept_parameters
 
 TIMEOUTS = {"ttl": 30, "loop_wait": 10, "retry_timeout": 10}  # with Patroni's defaults
 
@@ -37,7 +37,7 @@ RULES = Rules(
         "*.authentication.*.ssl* *.gssencmode *.channel_binding",
         Reason.COMMAND: "*.callbacks *.pre_promote *.before_stop *.post_init *.post_bootstrap "
         "*command",
-        Reason.PROCESS: "*.initdb.*locale* *.initdb.lc-* *.initdb.icu-*",
+        Reason.INSTALLED: "*.initdb.*locale* *.initdb.lc-* *.initdb.icu-*",
         Reason.ACCESS: "ctl restapi.auth* *.pg_ident *.initdb.auth*",
     },
     secrets="restapi.auth",

@@ -18,7 +18,7 @@ FENCE_PARAMETERS = re.compile(r"delay|pcmk_(delay_.*|.*_timeout|.*_retries|.*_li
 
 PROPERTY_RULES = Rules(
     replaced={Reason.PROCESS: "load-threshold"},
-    left_out={Reason.PATH: "stonith-watchdog-timeout have-watchdog"},
+    left_out={Reason.SERVICE: "stonith-watchdog-timeout have-watchdog"},
 )
 
 DEFAULT_FILE = """
@@ -59,13 +59,15 @@ def _set_parameters(resource: Element, values: Mapping[str, object]) -> None:
 
 
 def _schema(file: ConfigFile, theirs: str) -> str:
-    """Returns theirs if this Pacemaker has it, and otherwise its newest."""
+    """Returns theirs, or the newest of this Pacemaker if they name none."""
     known = [path.stem for path in SCHEMAS.glob("pacemaker-[0-9]*.rng")]
-    if theirs in known or not known:
+    if theirs in (*known, "none") or not known:
         return theirs
+
+    newest = max(known, key=lambda name: [int(part) for part in re.findall(r"\d+", name)])
     if theirs:
-        file.replace("validate-with", Reason.PROCESS)
-    return max(known, key=lambda name: [int(part) for part in re.findall(r"\d+", name)])
+        raise file.error(f"this Pacemaker lacks the schema in validate-with; its last is {newest}")
+    return newest
 
 
 class Cib:

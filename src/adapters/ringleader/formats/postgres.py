@@ -17,7 +17,8 @@ RULES = Rules(
     replaced={
         Reason.ADDRESS: "listen_addresses port",
         Reason.PATH: "data_directory config_file hba_file ident_file unix_socket_director*",
-        Reason.PROCESS: "shared_buffers log_destination log_line_prefix log_timezone lc_*",
+        Reason.PROCESS: "shared_buffers log_destination log_line_prefix log_timezone",
+        Reason.INSTALLED: "lc_*",
     },
     left_out={
         Reason.PEERS: "primary_conninfo primary_slot_name recovery_target*",
@@ -120,7 +121,7 @@ def _installed_libraries(file: ConfigFile, name: str, value: object) -> str:
     libraries = libraries_in(value)
     for library in libraries:
         if not _is_installed(library):
-            file.leave_out(f"{name} {library}", Reason.PATH)
+            file.leave_out(f"{name} {library}", Reason.INSTALLED)
     return ",".join(filter(_is_installed, libraries))
 
 

@@ -8,7 +8,7 @@ from pathlib import PurePath
 from typing import Any
 
 from ringleader.config import ConfigFile, Reason, Rules, Tree
-from ringleader.shared.blocks import Bare, Block, parse_blocks
+from ringleader.formats.blocks import Bare, Block, parse_blocks
 
 CLIENT = {"user": "ringleader", "pass": "ringleader"}
 OPERATOR = {"user": "ringleader-operator", "pass": "ringleader"}  # of the system account
@@ -93,7 +93,7 @@ def _settings(file: ConfigFile, files: Sequence[ConfigFile]) -> Tree:
     if str(tree.get("jetstream")).lower() in _OFF:
         raise file.error("it turns JetStream off, without which NATS has no leader")
     if not isinstance(tree.get("jetstream"), dict):
-        file.replace("jetstream", Reason.PATH)
+        file.replace("jetstream", Reason.PATH if "jetstream" in tree else Reason.UNSET)
         tree["jetstream"] = {}
     for name in _SECTIONS:
         if not isinstance(tree.get(name, {}), dict):

@@ -26,13 +26,14 @@ RULES = Rules(
     left_out={
         Reason.ADDRESS: "static_* virtual_routes virtual_rules track_interface default_interface "
         "linkbeat_* garp_group vrf use_ipvlan native_ipv6 vrrp_mcast_group* mcast_dst_ip",
-        Reason.PEERS: "virtual_server* lvs_* smtp_* notification_email* bfd_instance track_bfd",
+        Reason.SERVICE: "virtual_server* lvs_* smtp_* notification_email* bfd_instance track_bfd "
+        "*snmp* enable_traps *dbus*",
         Reason.PATH: "notify_fifo *_directory *_dir reload_*",
         Reason.CERTIFICATE: "ssl",
         Reason.COMMAND: "notify notify_master* notify_backup notify_fault notify_stop "
         "notify_deleted *fifo_script startup_script* shutdown_script*",
-        Reason.PROCESS: "user enable_script_security net_namespace* namespace_* instance *snmp* "
-        "enable_traps *dbus* *process_name* vrrp_priority checker_priority bfd_priority "
+        Reason.PROCESS: "user enable_script_security net_namespace* namespace_* instance "
+        "*process_name* vrrp_priority checker_priority bfd_priority "
         "*_rt_priority *auto_priority* *_no_swap *_cpu_affinity *_rlimit_* *_rcv_bufs*",
         Reason.ACCESS: "vrrp_strict strict_mode no_accept vrrp_iptables vrrp_ipsets nftables*",
     },

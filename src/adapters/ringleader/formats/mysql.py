@@ -15,12 +15,12 @@ _RULES = Rules(
     left_out={
         Reason.ADDRESS: "*_address *_port *allowlist *whitelist *_endpoints skip_networking "
         "proxy_protocol_networks mysqlx*",
-        Reason.PEERS: "rpl_semi_sync_*",
         Reason.CERTIFICATE: "ssl* *_ssl* tls_* *_tls_* require_secure_transport encrypt_* "
         "*_encrypt_* *_encryption innodb_*encrypt* *_key_management* keyring*",
         Reason.PATH: "*dir *_dirs *_directory *_directories *_file *_filename *_path chroot "
-        "language log_basename log_bin_index relay_log_index log_tc secure_file_priv "
-        "early_plugin_load provider_* query_response_time*",
+        "language log_basename log_bin_index relay_log_index log_tc secure_file_priv",
+        Reason.INSTALLED: "early_plugin_load provider_* query_response_time*",
+        Reason.PEERS: "rpl_semi_sync_*",  # they would wait for replicas outside the cluster
         Reason.COMMAND: "wsrep_notify*",
         Reason.PROCESS: "user daemonize memlock large_pages log_error_* log_output log_syslog* "
         "general_log server_audit* audit_log* key_buffer* aria_pagecache_buffer_size "
@@ -102,7 +102,7 @@ def _kept_plugins(file: ConfigFile, line: Setting) -> Iterator[Setting]:
         if library == "mysql_clone":
             yield Setting("plugin_load_add", "mysql_clone.so")
         elif library != "group_replication":
-            file.leave_out(f"{line.name} {library}", Reason.PATH)
+            file.leave_out(f"{line.name} {library}", Reason.INSTALLED)
 
 
 def kept(file: ConfigFile, line: Setting, rules: Rules) -> Iterator[Setting]:
@@ -114,7 +114,7 @@ def kept(file: ConfigFile, line: Setting, rules: Rules) -> Iterator[Setting]:
         file.replace(line.name, Reason.PATH)
         yield replace(line, text=line.name)
     elif line.name == "default_time_zone" and re.match(r"(?i)(?!system)[a-z]", line.value):
-        file.leave_out(line.name, Reason.PATH)  # the names come from tables that are empty here
+        file.leave_out(line.name, Reason.INSTALLED)  # the tables of names are empty here
     elif file.keeps(line.name, value, rules) and file.keeps(line.name, value, _RULES):
         yield line
 
