@@ -133,7 +133,8 @@ class Redis(RedisServers):
         split_brain="see `min-replicas-to-write`",
         downtime="for a quicker failover, see `down-after-milliseconds`",
         app_waits="Set timeouts for connecting and for each answer, and ask the Sentinels for the "
-        "master after each failure. Skip a silent Sentinel without retries.",
+        "master after each failure. Skip a silent Sentinel without retries. "
+        "A program that knows one host needs a proxy (--set kinds=D=proxy).",
         app_errors="Ask the Sentinels for the master after each failure, skipping a silent one, "
         "or connect through a proxy (--set kinds=D=proxy).",
     )
