@@ -17,7 +17,7 @@ jobs:
       - name: Install the system and ringleader
         run: |
           sudo apt-get update
-          sudo apt-get install -y etcd-server # yours
+          sudo apt-get install -y etcd-server python3-etcd3 python3-yaml # yours
           git clone "$RINGLEADER_FROM" .ringleader
           (cd .ringleader && git checkout "$RINGLEADER_AT" && .ci/deps install && sudo make install)
       - name: Allow user namespaces # Ubuntu forbids them; -e: unless it has no such setting

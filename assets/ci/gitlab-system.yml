@@ -9,7 +9,7 @@ failover:
     RINGLEADER_AT: main # better a tag or a commit
   before_script:
     - apt-get update
-    - apt-get install -y --no-install-recommends ca-certificates git python3 etcd-server # yours
+    - apt-get install -y --no-install-recommends ca-certificates git python3 etcd-server python3-etcd3 python3-yaml # yours
     - git clone "$RINGLEADER_FROM" .ringleader
     - (cd .ringleader && git checkout "$RINGLEADER_AT" && .ci/deps install && make install)
   script:

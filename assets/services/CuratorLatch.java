@@ -1,6 +1,6 @@
 // The LeaderLatch of Apache Curator. The service asks it before each batch whether it still leads.
 //
-//     sudo apt install zookeeper libcurator-recipes-java default-jdk-headless
+//     sudo apt install zookeeper python3-kazoo libcurator-recipes-java default-jdk-headless
 //     export CLASSPATH=.$(printf ':/usr/share/java/%s.jar' curator-recipes curator-framework curator-client zookeeper guava slf4j-nop)
 //     javac CuratorLatch.java
 //     ringleader survey --store zookeeper --works 'processing batch' -- java CuratorLatch

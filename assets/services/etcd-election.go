@@ -1,6 +1,6 @@
 // The Election of etcd's own client. The service works until its session is done, and then ends.
 //
-//	sudo apt install etcd-server golang-go golang-etcd-server-dev
+//	sudo apt install etcd-server python3-etcd3 python3-yaml golang-go golang-etcd-server-dev
 //	GO111MODULE=off GOPATH=/usr/share/gocode go build etcd-election.go
 //	ringleader survey --store etcd --works 'processing batch' -- ./etcd-election
 //

@@ -1,6 +1,6 @@
 // Redlock for Node.js. using() renews the lock beside the work, and aborts the signal if it cannot.
 //
-//     sudo apt install redis-server
+//     sudo apt install redis-server python3-redis
 //     npm install @sesamecare-oss/redlock ioredis
 //     ringleader survey --store redis --works 'processing batch' -- node redlock.js
 const { setTimeout: sleep } = require('node:timers/promises');

@@ -18,10 +18,11 @@ class Client(ABC):
         """Stores a number, and returns once that is acknowledged: the name or address of the node
         that has done so, or None if it cannot know. Refused means that nothing was stored."""
 
-    @abstractmethod
     def read(self) -> Iterable[int]:
         """Returns all stored numbers, each as often as its write was carried out. It must fail
-        rather than answer from a copy that may be behind."""
+        rather than answer from a copy that may be behind. Only a system without `stores_data`
+        needs no such method."""
+        raise NotImplementedError
 
     def lookup(self, number: int) -> tuple[bool, str | None]:
         """For a system with `has_lookup`: reads as an application would. Returns whether the number

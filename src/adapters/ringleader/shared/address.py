@@ -3,7 +3,7 @@
 import socket
 import subprocess
 import sys
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 
 from ringleader import Client, System, UsageError
@@ -51,9 +51,6 @@ class AddressClient(Client):
             link.settimeout(self._timeout_s)
             link.sendto(b"%d" % number, (ADDRESS, PORT))
             return link.recv(64).decode()
-
-    def read(self) -> Iterable[int]:
-        return ()
 
 
 class MovingAddress(System):

@@ -6,7 +6,7 @@ import re
 import ssl
 import subprocess
 import warnings
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from functools import cached_property
 from pathlib import Path
 from typing import Any
@@ -149,6 +149,7 @@ class Kubernetes(System):
     ports = {API_PORT: "tls"}
     driver = kubernetes
     has_outside_client = False
+    stores_data = False  # the schedulers keep none, and the API server does not fail over
     remedies = Remedies(
         split_brain="a lower `--leader-elect-renew-deadline` shortens it, but no setting prevents "
         "it",
@@ -297,7 +298,6 @@ class ConfigMapClient(Client):
 
     @cached_property
     def _api(self) -> Any:
-        """Importing the driver takes long, so read() does without it."""
         settings = kubernetes.client.Configuration(f"https://{NODES[-1]}:{API_PORT}")
         settings.verify_ssl, settings.retries, settings.proxy = False, False, None
         warnings.filterwarnings("ignore", "Unverified HTTPS request")
@@ -314,7 +314,3 @@ class ConfigMapClient(Client):
             self.NAMESPACE, {"metadata": {"name": str(number)}}, _request_timeout=self._timeouts_s
         )
         return NODE
-
-    def read(self) -> Iterable[int]:
-        found = ask(f"/api/v1/namespaces/{self.NAMESPACE}/configmaps", timeout_s=10)
-        return [int(item["metadata"]["name"]) for item in found["items"]]
