@@ -24,7 +24,8 @@ static bool insert(char *lines, size_t bytes, size_t offset, const char *more) {
         return false;
 
     memmove(lines + offset + length, lines + offset, used - offset + 1);
-    memcpy(lines + offset, more, length);
+    for (size_t i = 0; i < length; i++)
+        lines[offset + i] = more[i];
     return true;
 }
 
