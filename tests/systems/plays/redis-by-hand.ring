@@ -3,9 +3,9 @@
 +0s  stop-manager A B
 +0s  call promote B
 +0s  call follow A to B
-+0s  expect leader in B within 20P
++0s  expect role B leader within 20P
 +0s  expect role A follower within 20P
 +0s  kill A B
 +0s  revive all
-+0s  expect leader in A within 20P
++0s  expect role A leader within 20P
 +0s  expect writes within 20P

@@ -4,7 +4,7 @@
 +0s  call join C
 +0s  call remove D on A
 +0s  kill leader
-+0s  expect log "client: the session is SUSPENDED" within 20P
++0s  expect log "client: a write fails" within 20P
 +0s  expect writes within 20P
 +0s  revive all
 +0s  expect ready within 20P

@@ -4,6 +4,7 @@ import logging
 import os
 import socket
 import struct
+import threading
 from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -12,7 +13,6 @@ from ringleader import (
     Client,
     Failed,
     Library,
-    Refused,
     Remedies,
     Role,
     System,
@@ -23,6 +23,7 @@ from ringleader.config import for_this_node, seconds
 from ringleader.errors import add_failure, attempt, wait_until
 from ringleader.formats.zookeeper import kept_settings
 from ringleader.membership import begin_as, end_spare, require_spare, spare_option
+from ringleader.network import Link
 from ringleader.node import (
     ALONE,
     HOME,
@@ -30,13 +31,11 @@ from ringleader.node import (
     NODE_DIR,
     NODES,
     NUMBER,
-    OUTSIDE,
     PEERS,
     SHARED_DIR,
     SHORT,
     WAS_READY,
     Mark,
-    log,
     write_lines,
 )
 from ringleader.process import Server, require
@@ -110,36 +109,46 @@ def new_session(hosts: Sequence[str]) -> Any:
     return session
 
 
+class Session:
+    """A session with one server."""
+
+    def __init__(self, host: str, timeout_s: float) -> None:
+        self.driver = new_session([host])
+        if not self.driver.start_async().wait(timeout_s):
+            self.close()
+            raise TimeoutError("it opens no session")
+
+    def close(self) -> None:
+        """The driver waits for the server's answer, so that is left to a thread."""
+
+        def end() -> None:
+            self.driver.stop()
+            self.driver.close()
+
+        threading.Thread(target=attempt, args=[end], daemon=True).start()
+
+
 class ZnodeClient(Client):
     def __init__(self, timeout_s: float) -> None:
         self._timeout_s = timeout_s
-        self._session = new_session(HOME)
-        self._session.add_listener(self._log_loss)
-        self._has_connected = self._session.start_async()
-
-    def _log_loss(self, state: str) -> None:
-        if state != "CONNECTED":
-            log(f"client: the session is {state}")
-
-    def _connected(self) -> Any:
-        if not self._session.connected:
-            raise Refused("the client has no connection")
-        return self._session
+        self._link = Link(lambda host: Session(host, timeout_s), HOME)
 
     def write(self, number: int) -> None:
         """The node forwards it, and does not say to which leader."""
-        request = self._connected().create_async(f"/writes/{number}", makepath=True)
-        request.get(timeout=self._timeout_s)
+        with self._link as session:
+            request = session.driver.create_async(f"/writes/{number}", makepath=True)
+            request.get(timeout=self._timeout_s)
 
     def lookup(self, number: int) -> tuple[bool, str | None]:
-        status = self._connected().exists_async(f"/writes/{number}").get(timeout=self._timeout_s)
-        return status is not None, None if OUTSIDE else NODE
+        with self._link as session:
+            status = session.driver.exists_async(f"/writes/{number}").get(timeout=self._timeout_s)
+        return status is not None, self._link.host
 
     def read(self) -> Iterable[int]:
         """After a write of its own, a session sees all earlier ones. `sync` asks no majority."""
-        self._has_connected.wait(timeout=5)
-        self._connected().set_async("/writes", b"").get(timeout=5)
-        return map(int, self._session.get_children_async("/writes").get(timeout=10))
+        with self._link as session:
+            session.driver.set_async("/writes", b"").get(timeout=5)
+            return map(int, session.driver.get_children_async("/writes").get(timeout=10))
 
 
 class ZooKeeper(System):
@@ -148,9 +157,9 @@ class ZooKeeper(System):
     A node counts as the leader if `srvr` says so. A partitioned leader says so for another
     syncLimit ticks, but acknowledges no write.
 
-    Our client creates a znode for each write. It asks only its own node, because kazoo would wait a
-    whole session timeout for one that does not answer. The client outside knows all nodes. A lookup
-    is a plain read, which any node answers from its own copy.
+    Our client creates a znode for each write. It uses the server beside it, and opens a new session
+    after each failure. The client outside then tries the next server. A lookup is a plain read,
+    which any node answers from its own copy.
 
         ringleader survey zookeeper --config zoo.cfg
         ringleader -n 4 -- zookeeper tickTime=1000 syncLimit=2 D:peerType=observer
