@@ -17,6 +17,7 @@ from ringleader.formats.rabbitmq import kept_settings
 from ringleader.membership import began_as, begin_as, end_spare, spare_option, successor
 from ringleader.network import Link
 from ringleader.node import (
+    KIND,
     NEAREST,
     NODE,
     NODE_DIR,
@@ -42,10 +43,11 @@ POLL_INTERVAL = "raft.adaptive_failure_detector.poll_interval"
 SHORT_SETTINGS = {POLL_INTERVAL: 1000, "net_ticktime": 8}
 REFUSAL = r"\[error\] <[\d.]+> +((?:You've tried to set|- ).*)"
 
-# Does what `rabbitmqctl eval` does, without starting an Erlang for each question.
+# Does what `rabbitmqctl eval` does, without starting an Erlang for each question. Like every
+# port of a node, it can be reached only from the run's own network.
 EVALUATOR_PORT = 5600
 EVALUATOR = """spawn(fun() ->
-    {ok, Socket} = gen_udp:open(PORT, [{ip, loopback}]),
+    {ok, Socket} = gen_udp:open(PORT),
     Answer = fun(Host, Port, Text) ->
         {ok, Code} = erl_parse:parse_exprs(element(2, erl_scan:string(Text))),
         Words = try element(2, erl_eval:exprs(Code, [])) catch _:_ -> [] end,
@@ -75,11 +77,11 @@ SETTINGS = {
 }
 
 
-def ask(code: str, timeout_s: float = 2) -> list[str]:
-    """Returns the list that this Erlang code gives on this node; empty if it fails."""
+def ask(code: str, timeout_s: float = 2, host: str = "127.0.0.1") -> list[str]:
+    """Returns the list that this Erlang code gives on that host; empty if it fails."""
     with socket.socket(type=socket.SOCK_DGRAM) as evaluator, contextlib.suppress(OSError):
         evaluator.settimeout(timeout_s)
-        evaluator.connect(("127.0.0.1", EVALUATOR_PORT))
+        evaluator.connect((host, EVALUATOR_PORT))
         evaluator.send(f"{code}.".encode())
         return evaluator.recv(4096).decode().split()
     return []
@@ -88,6 +90,12 @@ def ask(code: str, timeout_s: float = 2) -> list[str]:
 def order(code: str) -> None:
     if (answer := ask(code, timeout_s=30)) != ["ok"]:
         raise Failed(f"RabbitMQ answers: {' '.join(answer) or 'nothing'}")
+
+
+def queue_is_empty() -> bool:
+    """A proxy runs no Erlang, so it asks the members."""
+    hosts = NEAREST if KIND == "proxy" else [NODE]
+    return any(ask(NAMES + MESSAGES, host=host) == ["0"] for host in hosts)
 
 
 class Late(BaseException):
@@ -361,7 +369,7 @@ class QueueClient(Client):
                 if delivery:
                     consumed.write(f"{int(body)} {'again' if delivery.redelivered else 'first'}\n")
                     channel.basic_ack(delivery.delivery_tag)
-                elif ask(NAMES + MESSAGES) == ["0"]:
+                elif queue_is_empty():
                     channel.connection.close()
                     break
             else:
