@@ -38,7 +38,7 @@ npm_version() {
 node_service() {
     local package=@sesamecare-oss/redlock
     command -v npm > /dev/null || return $MISSING
-    [ -d "$built/node_modules/$package" ] || npm install --silent --prefix "$built" $package ioredis || return 1
+    [ -d "$built/node_modules/$package" ] || npm install --loglevel=error --prefix "$built" $package ioredis || return 1
     library="$package $(npm_version $package), ioredis $(npm_version ioredis)" service=(node "$built/redlock.js")
     cp assets/services/redlock.js "$built"
 }
