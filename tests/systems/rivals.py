@@ -9,6 +9,7 @@ deserted   the same, but both clients write to B
 headless   nobody leads any more
 flapping   no restart is needed: the lead changes hands every 0.6 s from the beginning
 slow       the same, but only four times
+leaderless nobody leads from the beginning
 
 A read asks the last leader that answers, as a client would that looks for the newest primary.
 """
@@ -25,9 +26,12 @@ node, shared = os.environ["NODE"], Path(os.environ["SHARED_DIR"])
 
 
 def leaders():
+    if option == "leaderless":
+        return ""
     if option in ("flapping", "slow"):
-        began = (shared / "A").stat().st_mtime if (shared / "A").exists() else time.time()
-        turn = int((time.time() - began) / 0.6)
+        if not (shared / "A").exists():
+            return ""  # the turns count from A's `start`, which may run later than its `state`
+        turn = int((time.time() - (shared / "A").stat().st_mtime) / 0.6)
         return "AB"[(turn if option == "flapping" else min(turn, 4)) % 2]
     if not (shared / "restarted").exists():
         return "A"
