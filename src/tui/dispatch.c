@@ -18,8 +18,9 @@
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
 
-/* Real time after which a paste is over, even if its end never came. */
-enum { PASTE_TIMEOUT_US = 400000 };
+/* After this much real time without a character a paste is over, even if its end never came.  A
+ * busy machine or a slow connection can hold a paste up, and its rest would then act as keys. */
+enum { PASTE_TIMEOUT_US = 3000000 };
 
 static bool is_text(int code) {
     return (code >= ' ' && code <= '~') || code == CODE_ENTER || code == CODE_TAB;

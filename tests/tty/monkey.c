@@ -191,7 +191,8 @@ static bool is_itself(const char *engine) {
         pty_take(&pty, 60);
         pty_type(&pty, "\033");
     }
-    pty_take(&pty, 500); /* a paste without end falls silent */
+    pty_take(&pty, 500);
+    pty_type(&pty, "\033[201~"); /* a paste may still lack its end */
     const size_t from = pty.length;
     pty_type(&pty, "\014");
     return pty_wait_for(&pty, from, "ringleader") && pty_is_alive(&pty);
@@ -226,7 +227,7 @@ static void on_a_terminal(const char *engine, const char *nodes, int keys) {
     while (good && pressed < keys) {
         for (int i = 0; i < ROUND && pty_is_alive(&pty); i++, pressed++)
             one_key();
-        /* While it is behind, as when ten programs start, a paste without end takes each Esc. */
+        /* It may be far behind, as when ten programs start. */
         bool itself = is_itself(engine);
         if (!itself && pty_is_alive(&pty))
             itself = is_itself(engine);
@@ -236,8 +237,6 @@ static void on_a_terminal(const char *engine, const char *nodes, int keys) {
     ok(good, "%s, %s nodes: survives %d keys and is itself again", engine, nodes, pressed);
     if (!good)
         note("%s", pty.output + (pty.length > 3000 ? pty.length - 3000 : 0));
-    /* On a busy machine it has just read a paste without end, which takes the first of them, too.
-     */
     for (int i = 0; i < 4 && pty_is_alive(&pty); i++) {
         pty_type(&pty, "q");
         pty_take(&pty, 600);

@@ -1,5 +1,5 @@
 /* Goal: pasted text is never taken as keys, however it comes, and the dashboard is
- * itself again within a second.  Method: bracketed pastes, whole
+ * itself again within seconds.  Method: bracketed pastes, whole
  * and byte by byte; the trace tells what was done to the cluster. */
 #include <stdio.h>
 #include <stdlib.h>
@@ -46,7 +46,7 @@ static int end_and_count(const char *command) {
 static void bracketed_whole(void) {
     start();
     pty_type(&pty, "\033[200~");
-    for (int i = 0; i < 2000; i++)
+    for (int i = 0; i < 2000 && pty_is_alive(&pty); i++)
         pty_type(&pty, "kill all nodes\rKq\r:kill A\r");
     pty_type(&pty, "\033[201~");
     pty_take(&pty, 300);
@@ -57,7 +57,7 @@ static void bracketed_whole(void) {
 }
 
 static void bracketed_byte_by_byte(void) {
-    static const char paste[] = "\033[200~kKq\r:kill A\r\033[201~";
+    static const char paste[] = "\033[200~k·2kKq\r:kill A\r\033[201~";
     start();
     for (const char *at = paste; *at != '\0'; at++) {
         pty_send(&pty, at, 1);
@@ -68,13 +68,23 @@ static void bracketed_byte_by_byte(void) {
     ok(end_and_count("") == 0, "byte by byte: nothing was done to the cluster");
 }
 
+static void held_up_in_the_middle(void) {
+    start();
+    pty_type(&pty, "\033[200~k");
+    pty_take(&pty, 700);
+    pty_type(&pty, "2k\033[201~");
+    pty_take(&pty, 300);
+    ok(end_and_count("") == 0, "a paste that is held up for a moment stays text");
+}
+
 static void end_never_comes(void) {
     start();
     pty_type(&pty, "\033[200~kkkkKK");
-    pty_take(&pty, 1000);
+    ok(pty_wait_for(&pty, 0, "pasted"), "it says that pasted text does nothing");
+    pty_take(&pty, 5000);
     pty_type(&pty, "3k");
     pty_take(&pty, 300);
-    ok(end_and_count("") == 1, "an unterminated paste is over after a second, and only then");
+    ok(end_and_count("") == 1, "an unterminated paste is over after some seconds, and only then");
 }
 
 static void into_the_prompt(void) {
@@ -91,6 +101,7 @@ static void into_the_prompt(void) {
 int main(void) {
     bracketed_whole();
     bracketed_byte_by_byte();
+    held_up_in_the_middle();
     end_never_comes();
     into_the_prompt();
     return tap_end();
