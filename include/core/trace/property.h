@@ -62,7 +62,7 @@ enum property {
 #undef X
     /* Those that subjects bring are numbered from here on, in the order of the subjects. */
     PROPERTY_OWN,
-    PROPERTY_COUNT = PROPERTY_OWN + 6 /* the room for all; see properties_in_use() */
+    PROPERTY_COUNT = PROPERTY_OWN + 9 /* the room for all; see properties_in_use() */
 };
 
 #define PROPERTY_BIT(symbol) (UINT32_C(1) << PROPERTY_##symbol)

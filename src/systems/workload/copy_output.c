@@ -16,7 +16,6 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/trace/event.h"
 #include "runtime/program/process.h"
 #include "runtime/program/redact.h"
 #include "runtime/threads/buffer.h"
@@ -28,7 +27,7 @@
 #define MERGE_US                                                                                   \
     (20 * US_PER_MS) /* a lock's lines of work are reported at most once in this time */
 #define CLOCK_US (40 * US_PER_MS)
-enum { LINES_AT_ONCE = 256, MATCHED_BYTES = 8192, TERMINAL_COLUMNS = 1000 };
+enum { LINES_AT_ONCE = 256, TERMINAL_COLUMNS = 1000 };
 
 /* ---- opening ---- */
 
@@ -64,11 +63,12 @@ enum err copy_output_open(struct copy_output *self, const char *const sources[PA
 
 /* ---- lines of work ---- */
 
-static void report_work(struct copy_output *self, enum work_kind kind,
-                        const struct held_line *line) {
-    char rest[COPY_LINE_BYTES + 100];
-    snprintf(rest, sizeof rest, "%d %" PRId64 " %" PRIu32 " %.23s\t%.159s", (int)kind,
-             line->printed_us, line->count - 1, line->lock, line->line);
+static void report_work(struct copy_output *self, const struct held_line *held) {
+    const struct pattern_match *match = &held->match;
+    char rest[sizeof *match + 100];
+    snprintf(rest, sizeof rest, "%d %" PRId64 " %" PRIu32 " %s\t%s\t%s\t%s", (int)match->kind,
+             held->printed_us, held->count - 1, match->lock, match->line.job, match->line.token,
+             match->line.text);
     self->report("work ", rest);
 }
 
@@ -76,7 +76,7 @@ static void release(struct copy_output *self, struct held_line *held) {
     if (held->count == 0)
         return;
 
-    report_work(self, WORK_PIECE, held);
+    report_work(self, held);
     held->reported_us = held->printed_us;
     held->count = 0;
 }
@@ -90,7 +90,7 @@ static void release_all(struct copy_output *self) {
 static struct held_line *place_of(struct copy_output *self, const char *lock) {
     struct held_line *oldest = self->held;
     for (struct held_line *held = self->held; held < self->held + WORK_LOCKS_MAX; held++) {
-        if (text_equal(held->lock, lock))
+        if (text_equal(held->match.lock, lock))
             return held;
         if (held->printed_us < oldest->printed_us)
             oldest = held;
@@ -101,19 +101,27 @@ static struct held_line *place_of(struct copy_output *self, const char *lock) {
     return oldest;
 }
 
-static void on_match(struct copy_output *self, enum work_kind kind, const char *lock,
-                     const char *line) {
+/* Can one event stand for both lines?  Each line of a job counts, since it may be a repetition. */
+static bool can_merge(const struct work_line *one, const struct work_line *other) {
+    return one->job[0] == '\0' && other->job[0] == '\0' && text_equal(one->token, other->token);
+}
+
+static void on_match(struct copy_output *self, const struct pattern_match *match) {
     struct held_line alone = { .count = 0 };
-    struct held_line *held = kind == WORK_PIECE ? place_of(self, lock) : &alone;
-    text_copy(held->lock, sizeof held->lock, lock);
-    text_copy(held->line, sizeof held->line, line);
+    struct held_line *held = match->kind == WORK_PIECE ? place_of(self, match->lock) : &alone;
+    if (!can_merge(&held->match.line, &match->line)) {
+        release(self, held);
+        held->reported_us = 0;
+    }
+
+    held->match = *match;
     held->printed_us = self->written_us;
     held->count++;
     self->matched_us = self->written_us;
 
-    if (kind != WORK_PIECE) {
+    if (match->kind != WORK_PIECE) {
         release_all(self);
-        report_work(self, kind, held);
+        report_work(self, held);
     } else if (held->printed_us - held->reported_us >= MERGE_US) {
         release(self, held);
     }
@@ -150,18 +158,20 @@ static void keep_in_tail(struct copy_output *self, const char *line) {
 }
 
 static void on_line(struct copy_output *self, const char *bytes, size_t length) {
-    struct text line = text_local(MATCHED_BYTES), lock = text_local(EVENT_WORD_BYTES);
+    struct text line = text_local(PATTERN_LINE_BYTES);
     char end = '\n';
-    enum work_kind kind;
+    struct pattern_match match;
     add_plain(bytes, length, &line);
     (void)!writev(STDERR_FILENO, (struct iovec[]){ { line.data, line.length }, { &end, 1 } }, 2);
 
-    const bool matches = patterns_match(self->patterns, line.data, &kind, &lock);
+    const bool matches = patterns_match(self->patterns, line.data, &match);
     redact_in_place(line.data, line.length);
-    redact_in_place(lock.data, lock.length);
-    if (matches)
-        on_match(self, kind, lock.data, line.data);
-    if (matches && kind != WORK_ENDS) {
+    if (matches) {
+        text_copy(match.line.text, sizeof match.line.text, line.data);
+        on_match(self, &match);
+    }
+
+    if (matches && match.kind != WORK_ENDS) {
         self->tail_bytes = 0; /* what it said before this work does not explain its end */
         return;
     }

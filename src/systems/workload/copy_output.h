@@ -2,7 +2,8 @@
  *
  * The service prints to pseudo-terminals, because most programs hold back what they write to a
  * pipe.  All of it is copied to our stderr, the node's log, and ringleader gets these lines:
- *   work KIND TIME MERGED LOCK<tab>LINE   a pattern matches; KIND is an enum work_kind
+ *   work KIND TIME MERGED TEXTS           a pattern matches; KIND is an enum work_kind, and TEXTS
+ *                                         are the lock, job, token and line, with tabs between
  *   said LINE                             none does; only while ringleader wants to know
  *   exit STATUS TIME LAST-WORDS           the service has ended
  *   clock TIME                            every line up to this time has been reported
@@ -14,7 +15,6 @@
 #include <stdint.h>
 
 #include "core/base/error.h"
-#include "core/trace/event.h"
 #include "runtime/program/process.h"
 #include "systems/subject/trace/work.h"
 #include "systems/workload/patterns.h"
@@ -34,9 +34,10 @@ struct copy_output {
     int64_t clock_us;   /* of the last `clock` */
     int64_t matched_us; /* when a pattern has last matched */
 
-    /* Of lines that come in quick succession, only the last is reported. */
+    /* Of lines that come in quick succession with one token and no job, only the last is reported.
+     */
     struct held_line {
-        char lock[EVENT_WORD_BYTES], line[COPY_LINE_BYTES];
+        struct pattern_match match;
         int64_t printed_us, reported_us;
         uint32_t count; /* 0: none is held */
     } held[WORK_LOCKS_MAX];

@@ -2,6 +2,7 @@
 #include "systems/workload/patterns.h"
 
 #define PCRE2_CODE_UNIT_WIDTH 8
+#include <inttypes.h>
 #include <pcre2.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,7 +10,9 @@
 #include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/base/text.h"
+#include "runtime/program/redact.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
 
 /* A line on which a pattern backtracks more often than this does not match. */
 enum { MATCH_STEPS_MAX = 200000 };
@@ -86,30 +89,35 @@ void patterns_close(struct patterns *self) {
     free(self);
 }
 
-/* Adds what the named groups have matched, in the order of their names, so that two patterns agree
- * wherever they have them. */
-static void add_groups(const pcre2_code *code, pcre2_match_data *match, const char *line,
-                       struct text *out) {
-    const PCRE2_SIZE *spans = pcre2_get_ovector_pointer(match);
-    uint32_t count = 0, entry_bytes = 0;
-    PCRE2_SPTR entry = NULL;
-    (void)pcre2_pattern_info(code, PCRE2_INFO_NAMECOUNT, &count);
-    (void)pcre2_pattern_info(code, PCRE2_INFO_NAMEENTRYSIZE, &entry_bytes);
-    (void)pcre2_pattern_info(code, PCRE2_INFO_NAMETABLE, (void *)&entry);
+/* ---- matching ---- */
 
-    for (uint32_t i = 0; i < count; i++, entry += entry_bytes) {
-        /* An entry begins with the group's number, in two bytes. */
-        const PCRE2_SIZE *span = spans + 2 * (size_t)(entry[0] << 8 | entry[1]);
-        if (span[0] == PCRE2_UNSET || span[1] <= span[0])
-            continue;
-
-        text_add(out, out->length > 0 ? "/" : "");
-        text_add_n(out, line + span[0], span[1] - span[0]);
-    }
+/* Returns the FNV-1a hash of a string. */
+static uint64_t hash_of(const char *string) {
+    uint64_t hash = UINT64_C(0xcbf29ce484222325);
+    for (const char *at = string; *at != '\0'; at++)
+        hash = (hash ^ (unsigned char)*at) * UINT64_C(0x100000001b3);
+    return hash;
 }
 
-bool patterns_match(struct patterns *self, const char *line, enum work_kind *kind,
-                    struct text *lock) {
+/* Copies what the group of this name has matched, if anything, as struct work_line describes. */
+static void take_group(pcre2_match_data *match, const char *name, char *out, size_t bytes) {
+    char value[PATTERN_LINE_BYTES];
+    PCRE2_SIZE length = sizeof value;
+    if (pcre2_substring_copy_byname(match, (PCRE2_SPTR)name, (PCRE2_UCHAR *)value, &length) != 0)
+        return;
+
+    const uint64_t hash = hash_of(value);
+    redact_in_place(value, length);
+    if (hash_of(text_format(out, bytes, "%s", value)) == hash)
+        return;
+
+    const struct short_text hex = short_format("%016" PRIx64, hash);
+    const size_t digits = bytes / 4;
+    const size_t kept = strlen(text_format(out, bytes - digits - 1, "%s", value));
+    text_format(out + kept, bytes - kept, "~%s", hex.data + strlen(hex.data) - digits);
+}
+
+bool patterns_match(struct patterns *self, const char *line, struct pattern_match *out) {
     static const enum work_kind order[] = { WORK_ENDS, WORK_BEGINS, WORK_PIECE };
     for (size_t i = 0; i < COUNT_OF(order); i++) {
         const pcre2_code *code = self->code[order[i]];
@@ -118,23 +126,84 @@ bool patterns_match(struct patterns *self, const char *line, enum work_kind *kin
             pcre2_match(code, (PCRE2_SPTR)line, strlen(line), 0, 0, match, self->limits) <= 0)
             continue;
 
-        *kind = order[i];
-        add_groups(code, match, line, lock);
+        *out = (struct pattern_match){ .kind = order[i] };
+        take_group(match, "lock", out->lock, sizeof out->lock);
+        take_group(match, "job", out->line.job, sizeof out->line.job);
+        take_group(match, "token", out->line.token, sizeof out->line.token);
         return true;
     }
 
     return false;
 }
 
-enum err patterns_check(const char *const sources[PATTERN_KINDS], struct err_info *info) {
+/* ---- checking ---- */
+
+/* Returns the member for the group of this name, or NULL if the name means nothing. */
+static bool *find_group(struct pattern_groups *groups, const char *name) {
+    if (text_equal(name, "lock"))
+        return &groups->has_lock;
+    if (text_equal(name, "job"))
+        return &groups->has_job;
+    return text_equal(name, "token") ? &groups->has_token : NULL;
+}
+
+static enum err add_group(struct system_setup *setup, enum work_kind kind, const char *name,
+                          struct err_info *info) {
+    bool *is_given = find_group(&setup->groups, name);
+    if (setup->has_app)
+        return err_describe(info, ERR_USAGE,
+                            "with --app, a line only shows that the application was served, so the "
+                            "group `%s` would check nothing: write (...) without a name",
+                            name);
+    if (is_given == NULL)
+        return err_describe(info, ERR_USAGE,
+                            "%s has a group `%s`, but a name must be `lock` (which of several "
+                            "locks), `job` (what is to be done once) or `token` (a fencing token, "
+                            "which rises with each holder); write any other group as (...)",
+                            patterns_option(kind), name);
+    if (kind == WORK_ENDS && !*is_given)
+        return err_describe(
+            info, ERR_USAGE,
+            "--ends has the group `%s`, so %s needs it, too, to tell which work ends", name,
+            patterns_option(setup->works[0] != '\0' ? WORK_PIECE : WORK_BEGINS));
+
+    *is_given = true;
+    return ERR_NONE;
+}
+
+static enum err add_groups(struct system_setup *setup, enum work_kind kind, const pcre2_code *code,
+                           struct err_info *info) {
+    enum { NAME_OFFSET = 2 }; /* an entry begins with the number of its group */
+    uint32_t count = 0, entry_bytes = 0;
+    const char *entry = NULL;
+    (void)pcre2_pattern_info(code, PCRE2_INFO_NAMECOUNT, &count);
+    (void)pcre2_pattern_info(code, PCRE2_INFO_NAMEENTRYSIZE, &entry_bytes);
+    (void)pcre2_pattern_info(code, PCRE2_INFO_NAMETABLE, (void *)&entry);
+
+    enum err err = ERR_NONE;
+    for (uint32_t i = 0; i < count && err == ERR_NONE; i++, entry += entry_bytes)
+        err = add_group(setup, kind, entry + NAME_OFFSET, info);
+    return err;
+}
+
+enum err patterns_check(struct system_setup *setup, struct err_info *info) {
+    const char *const sources[PATTERN_KINDS] = { setup->works, setup->begins, setup->ends };
     struct patterns *patterns;
-    enum work_kind kind;
-    struct text lock = text_local(EVENT_WORD_BYTES);
-    const enum err err = patterns_open(sources, &patterns, info);
-    const bool matches_all = err == ERR_NONE && patterns_match(patterns, "", &kind, &lock);
+    struct pattern_match match;
+    enum err err = patterns_open(sources, &patterns, info);
+    if (patterns == NULL)
+        return err;
+
+    if (patterns_match(patterns, "", &match))
+        err = err_describe(info, ERR_USAGE, "%s `%.100s` matches even an empty line",
+                           patterns_option(match.kind), sources[match.kind]);
+
+    setup->groups = (struct pattern_groups){ 0 };
+    for (int kind = 0; kind < PATTERN_KINDS && err == ERR_NONE; kind++) {
+        if (patterns->code[kind] != NULL)
+            err = add_groups(setup, (enum work_kind)kind, patterns->code[kind], info);
+    }
+
     patterns_close(patterns);
-    if (matches_all)
-        return err_describe(info, ERR_USAGE, "%s `%.100s` matches even an empty line",
-                            patterns_option(kind), sources[kind]);
     return err;
 }

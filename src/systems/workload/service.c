@@ -187,6 +187,14 @@ static void enqueue(struct service *self, const struct event *event) {
     self->queue[at] = *event;
 }
 
+/* Takes a text and the tab after it. */
+static void take_text(const char **at, char *out, size_t bytes) {
+    const size_t length = strcspn(*at, "\t");
+    struct text text = text_in(out, bytes);
+    text_add_n(&text, *at, length);
+    *at += length + ((*at)[length] == '\t');
+}
+
 static void on_work(struct service *self, uint8_t node, const char *at) {
     struct event event;
     struct system_event *own = system_event(&event);
@@ -195,10 +203,11 @@ static void on_work(struct service *self, uint8_t node, const char *at) {
     own->printed_us = copy_output_take_number(&at);
     own->merged_lines = (uint32_t)copy_output_take_number(&at);
 
-    const size_t length = strcspn(at, "\t");
-    struct text lock = text_in(event.own_name, sizeof event.own_name);
-    text_add_n(&lock, at, length);
-    text_copy(event.own_text, sizeof event.own_text, at + length + (at[length] == '\t'));
+    struct work_line *line = work_line(&event);
+    take_text(&at, event.own_name, sizeof event.own_name);
+    take_text(&at, line->job, sizeof line->job);
+    take_text(&at, line->token, sizeof line->token);
+    take_text(&at, line->text, sizeof line->text);
     enqueue(self, &event);
 }
 
@@ -307,6 +316,23 @@ static void count_turns(struct service *self, const struct event *event) {
     turns->lines++;
 }
 
+/* Notes if a group has matched what its name cannot mean. */
+static void check_groups(struct service *self, const struct event *event) {
+    const char *token = work_line(event)->token;
+    uint64_t number;
+    if (token[0] != '\0' && !text_parse_uint(token, strlen(token), &number))
+        (void)err_describe(&self->wrong_group, ERR_USAGE,
+                           "the group `token` has matched `%s` on %s, but a fencing token is a "
+                           "whole number of up to 64 bits, without a sign",
+                           token, node_name(event->node));
+    else if (work_find_lock(&self->work, event->own_name) == WORK_LOCKS_MAX)
+        (void)err_describe(
+            &self->wrong_group, ERR_USAGE,
+            "the group `lock` has matched more than %d different locks, such as `%s` "
+            "and `%s`; for what is to be done once, name the group `job`",
+            (int)WORK_LOCKS_MAX, self->work.lock[0].name, event->own_name);
+}
+
 bool service_emit_line(struct service *self) {
     struct ring *ring = ring_of(self);
     if (self->queued == 0 ||
@@ -323,9 +349,8 @@ bool service_emit_line(struct service *self) {
     own->printed_us = self->printed_us;
     event.t_us = ring->now_us;
 
-    if (system_event_kind(&event) == SYSTEM_EVENT_WORK && own->work_kind != WORK_ENDS &&
-        work_find_lock(&self->work, event.own_name) == WORK_LOCKS_MAX)
-        text_copy(self->extra_lock, sizeof self->extra_lock, event.own_name);
+    if (system_event_kind(&event) == SYSTEM_EVENT_WORK && own->work_kind != WORK_ENDS)
+        check_groups(self, &event);
 
     count_turns(self, &event);
     ring_emit(ring, &event);
@@ -484,13 +509,11 @@ enum err service_tick(struct service *self, struct err_info *info) {
     struct ring *ring = ring_of(self);
     start_copies(self);
     update_roles(self);
-    if (self->extra_lock[0] != '\0')
-        return err_describe(
-            info, ERR_USAGE,
-            "the named groups have matched more than %d different locks, such as `%s` "
-            "and `%s`; a group with a name must match the name of a lock, and not "
-            "the number of a batch",
-            (int)WORK_LOCKS_MAX, self->work.lock[0].name, self->extra_lock);
+    if (self->wrong_group.text[0] != '\0') {
+        *info = self->wrong_group;
+        return ERR_USAGE;
+    }
+
     if (self->is_ready)
         return ERR_NONE;
 

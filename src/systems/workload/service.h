@@ -37,8 +37,8 @@ struct service {
     struct service_copy copy[NODES_MAX];
     int64_t start_takes_us; /* from the start of the first copy to its work; 0: not known yet */
     bool is_ready;
-    bool is_disturbed; /* set by the owner: after a fault, a slow start is no error */
-    char extra_lock[EVENT_WORD_BYTES]; /* one beyond WORK_LOCKS_MAX, or "" */
+    bool is_disturbed;           /* set by the owner: after a fault, a slow start is no error */
+    struct err_info wrong_group; /* what a group should not have matched, or "" */
 
     /* Until it is ready: how often another copy has worked under each lock without a sign that the
      * last one was done, and how many lines of the same copy have come since. */

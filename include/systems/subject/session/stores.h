@@ -15,7 +15,7 @@
 struct system_file;
 
 /* Checks that a service has its command, its store and its patterns.  ERR_USAGE. */
-enum err stores_check_options(const struct settings *settings, struct err_info *info);
+enum err stores_check_options(struct settings *settings, struct err_info *info);
 
 /* Finds the file that --store names.  For `none`, its head is empty.  ERR_USAGE. */
 enum err stores_find(const char *command, struct system_file *out, struct err_info *info);

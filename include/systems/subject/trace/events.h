@@ -62,11 +62,11 @@ extern const char *const fence_action_words[FENCE_ACTION_COUNT];
  *   the span  ACKNOWLEDGED LOST LACKS SERVED: from the first write to the last.  UNANSWERED: it
  *             ends at t_us.  STALE: the whole stretch so far, of which these reads are the latest
  *   ended     UNANSWERED: the wait is over
- *   own_text  EXEC: what runs, as a shell would take it.  WORK: how the line begins.  EXIT ACTION
+ *   own_text  EXEC: what runs, as a shell would take it.  WORK: a struct work_line.  EXIT ACTION
  *             MANAGER SERVER: its last words, or the reason.  SEARCHED: the line that was found.
  *             SETTING: NAME=VALUE
  *             APP_EXIT CLIENT_EXIT: its last words.  APP_UNSERVED: the error that keeps coming
- *   own_name  WORK: the lock, which is what the named groups have matched.  ACTION: its name
+ *   own_name  WORK: the lock, which is what the group `lock` has matched.  ACTION: its name
  */
 struct system_event {
     union {
@@ -103,6 +103,19 @@ struct system_event {
 };
 OWN_FITS(struct system_event, struct event);
 #define system_event(event) OWN_DATA(struct system_event, event)
+
+enum { WORK_TEXT_BYTES = 160, WORK_JOB_BYTES = 56 };
+
+/* The own_text of a SYSTEM_EVENT_WORK.  A group that has matched nothing is "".  A value that
+ * cannot be kept as it is ends with a hash of the whole, so different values stay different. */
+struct work_line {
+    char text[WORK_TEXT_BYTES]; /* how the line begins */
+    char job[WORK_JOB_BYTES];
+    char token[EVENT_WORD_BYTES]; /* as it was printed, for text_parse_uint() */
+};
+_Static_assert(sizeof(struct work_line) <= EVENT_TEXT_BYTES, "it lies in own_text");
+#define work_line(event)                                                                           \
+    ((__typeof__(OWN_POINTER(struct work_line, (event)->own)))(event)->own_text)
 
 /* Returns which of these an event of such a run is. */
 static inline enum system_event_kind system_event_kind(const struct event *event) {

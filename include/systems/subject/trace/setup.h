@@ -33,6 +33,11 @@ struct loss_limit {
     bool is_given;
 };
 
+/* The named groups that --works or --begins has. */
+struct pattern_groups {
+    bool has_lock, has_job, has_token;
+};
+
 struct system_setup {
     char system[NAME_BYTES];          /* "Redis 7.0.15"; "" for the user's own system */
     char title[NAME_BYTES];           /* "Redis with Sentinel"; "" for the user's own system */
@@ -65,6 +70,7 @@ struct system_setup {
 
     /* Only for a service (assets/manual/locks.md), whose store `system` and `title` describe. */
     char works[PATTERN_BYTES], begins[PATTERN_BYTES], ends[PATTERN_BYTES]; /* PCRE2, or "" */
+    struct pattern_groups groups;
     int64_t idle_us;     /* --set idle; 0: it is learnt from the service's rhythm */
     uint8_t store_nodes; /* the last so many nodes are the store's, the others are the copies */
     bool store_has_many_leaders;

@@ -4,7 +4,7 @@
  * and a copy works from the first to the last line of a stretch.  With --begins and --ends it
  * counts as working between two such lines while it is awake, which is only what it believes.
  *
- * Named groups in the patterns tell several locks apart, and each is measured on its own.  Times
+ * The group `lock` of a pattern tells several locks apart, and each is measured on its own.  Times
  * are cluster time; one that has not happened is TIME_PAST.  Copy a struct work with `=`.
  */
 #pragma once
@@ -49,7 +49,7 @@ struct work_gap {
 };
 
 struct work_lock {
-    char name[EVENT_WORD_BYTES]; /* "" without named groups */
+    char name[EVENT_WORD_BYTES]; /* "" without a group `lock` */
     int64_t first_us, last_us;   /* of anybody's work */
     int64_t clock_us;            /* with --begins: all is summed up to here */
     struct node_set open;        /* with --begins: the copies that have begun and not ended */

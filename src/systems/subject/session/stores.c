@@ -124,9 +124,7 @@ static enum err count_store_nodes(const struct system_file *file, struct program
 
 /* ---- settings ---- */
 
-static enum err check_patterns(const struct programs *programs, struct err_info *info) {
-    const struct system_setup *setup = programs_setup(programs);
-    const char *const sources[PATTERN_KINDS] = { setup->works, setup->begins, setup->ends };
+static enum err check_patterns(struct system_setup *setup, struct err_info *info) {
     const bool has_works = setup->works[0] != '\0', has_begins = setup->begins[0] != '\0';
     if (!has_works && !has_begins)
         return err_describe(
@@ -143,10 +141,10 @@ static enum err check_patterns(const struct programs *programs, struct err_info 
             "--begins needs --ends, the line with which the job ends or the lock is "
             "lost");
 
-    return patterns_check(sources, info);
+    return patterns_check(setup, info);
 }
 
-enum err stores_check_options(const struct settings *settings, struct err_info *info) {
+enum err stores_check_options(struct settings *settings, struct err_info *info) {
     const struct programs *programs = &settings->programs;
 
     if (programs_setup(programs)->store[0] == '\0') {
@@ -163,7 +161,7 @@ enum err stores_check_options(const struct settings *settings, struct err_info *
             "--store needs the command of your service, after --: ringleader ... -- "
             "python3 service.py");
 
-    return check_patterns(programs, info);
+    return check_patterns(system_setup(settings), info);
 }
 
 enum err stores_add_nodes(const struct system_file *file, struct settings *settings,

@@ -264,7 +264,7 @@ static enum err choose_app(struct settings *settings, struct err_info *info) {
                             "it was served, or --request COMMAND, which succeeds when it is");
 
     setup->app_patience_us = settings->programs.patience_us;
-    return patterns_check((const char *[PATTERN_KINDS]){ setup->works }, info);
+    return patterns_check(setup, info);
 }
 
 static enum err check_commands(struct settings *settings, struct err_info *info) {

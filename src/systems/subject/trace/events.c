@@ -70,6 +70,10 @@ union event_layout {
         char before[offsetof(struct event, own)];
         struct system_event ours;
     };
+    struct {
+        char before_text[offsetof(struct event, own_text)];
+        struct work_line line;
+    };
 };
 
 #define RECORD union event_layout
@@ -245,7 +249,9 @@ const struct event_info system_events[] = {
                          WORD("matches", ours.work_kind, work_kinds, , ALWAYS),
                          POSITIVE_TIME("printed_us", ours.printed_us, ALWAYS),
                          FIELD("lock", TEXT, event.own_name, SET),
-                         FIELD("line", TEXT, event.own_text, ALWAYS),
+                         FIELD("job", TEXT, line.job, SET),
+                         FIELD("token", TEXT, line.token, SET),
+                         FIELD("line", TEXT, line.text, ALWAYS),
                          NUMBER("merged", ours.merged_lines, SET)),
         .describe = work_describe_event,
     },
