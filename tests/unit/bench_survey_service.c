@@ -40,8 +40,9 @@
 
 #define READY_US (3 * US_PER_S)
 #define TICK_US (100 * US_PER_MS)
-enum { COPIES = 3, FACTS_MAX = 12 };
+enum { FACTS_MAX = 12 };
 
+static uint8_t copies = 3;
 static struct trace_header header;
 static const struct entry *entry;
 static int64_t now_us;
@@ -144,7 +145,7 @@ static void run_copy(uint8_t node) {
 
 static void run_store(uint8_t node) {
     const bool leads = fact_now(node, "leads") != NULL ||
-                       (node == COPIES && monitor.state.node[node].revived_us == TIME_PAST);
+                       (node == copies && monitor.state.node[node].revived_us == TIME_PAST);
     if (fact_now(node, "starts") != NULL)
         set_role(node, ROLE_NAME_STARTING);
     else
@@ -208,7 +209,7 @@ static void tick(void) {
         if (set_has(awake, i) && is_asked_to_stop && fact_now(i, "lingers") == NULL)
             put(event_of(EVENT_STOP, i));
         else if (set_has(awake, i))
-            (i < COPIES ? run_copy : run_store)(i);
+            (i < copies ? run_copy : run_store)(i);
     }
 
     if (now_us == READY_US)
@@ -280,7 +281,7 @@ static void begin_survey(uint8_t store_nodes) {
     header = (struct trace_header){
         .engine = ENGINE_THREADS,
         .subject = &subject_service,
-        .elect = { .nodes = COPIES + store_nodes, .timers.vote_timeout_us = 10 * US_PER_S },
+        .elect = { .nodes = copies + store_nodes, .timers.vote_timeout_us = 10 * US_PER_S },
         .programs = { .command = "./service", .overlap_us = WORK_OVERLAP_US }
     };
     *system_setup(&header) = (struct system_setup){ .works = "job",
@@ -576,6 +577,8 @@ TEST(downtime_fails_only_with_a_limit_and_while_the_store_serves) {
 
           "kill: max-downtime 6, B works 5, C succeeds 20 => FAIL: [...]\n"
 
+          "store-refusal: max-downtime 2, A works 16, B succeeds 1 => PASS\n"
+
           "store-pause: max-downtime 2, A works 16, B succeeds 1 => PASS\n"
 
           "kill: max-downtime 3, B works 5, C succeeds 5 => FAIL: no copy worked for 5.0 s, and "
@@ -640,6 +643,40 @@ TEST(a_store_that_does_not_come_back_is_not_the_fault_of_the_service) {
     assert_true(row.trial.is_store_lost && !row.trial.lacks_worker);
 }
 
+/* ---- the row without a fault ---- */
+
+TEST(the_row_without_a_fault_waits_a_minute_and_restarts_a_waiting_copy) {
+    STORY(says, "no-fault: A works 0, B succeeds 5 => PASS\n");
+    assert_int_equal(row.trial.began_us[TRIAL_FAULT], READY_US + 60 * US_PER_S);
+    assert_string_equal(node_name(row.trial.restarted), "C");
+
+    STORY(says, "no-fault: for 2, A works 0, B succeeds 5 => PASS; the copies were left alone for "
+                "only 2.0 s[...]\n"
+                "no-fault: A works 0, C works 61 => FAIL: split brain of A and C[...] when the "
+                "waiting copy C had been restarted\n");
+}
+
+TEST(the_restarted_copy_hides_neither_old_standbys_nor_an_outage) {
+    STORY(says, "no-fault: handover 3, A works 0, C succeeds 3 => FAIL: no old standby took over "
+                "from A within 30.0 s, although new ones took at most 3.0 s > let [...]\n"
+                "no-fault: A works 0..30 => FAIL: the work stopped for at least 70.0 s\n");
+    assert_int_equal(row.trial.restarted, NODE_NONE);
+}
+
+TEST(the_only_standby_grows_old_again_after_its_restart) {
+    copies = 2;
+    STORY(lengths, "no-fault: A works 0, B succeeds 5 => 0.1 60 9.2\n");
+    copies = 3;
+}
+
+TEST(a_lock_that_moves_without_a_fault_is_told_with_its_rhythm) {
+    STORY(says,
+          "no-fault: A works 0..8, B works 6..14, C works 12..20, A works 18 => FAIL: the lock "
+          "moved every 6.0 s, and [...] > see that the holder's renewal extends the lease\n"
+          "no-fault: A works 0..5, B works 6..11, C works 12..39, A works 40, C succeeds 1 => "
+          "PASS; the lock moved 3 times without any fault\n");
+}
+
 /* ---- the whole survey ---- */
 
 /* The output is the faults of a service whose store has so many nodes. */
@@ -652,11 +689,13 @@ static void faults(const char *line, struct text *out) {
 }
 
 TEST(the_faults_depend_on_the_store) {
-    STORY(faults, "0 => partition reset pause kill standby-partition crash shutdown\n"
-                  "1 => partition reset pause kill store-kill store-pause store-wipe store-restart "
-                  "standby-partition crash shutdown\n"
-                  "3 => [...] store-wipe store-partition store-failover store-switchover "
-                  "store-restart [...]\n");
+    STORY(faults,
+          "0 => no-fault partition reset pause kill standby-partition crash shutdown [...]\n"
+          "1 => no-fault partition reset pause kill store-kill store-pause store-refusal "
+          "store-wipe store-restart "
+          "standby-partition crash shutdown clock-forward clock-back\n"
+          "3 => [...] store-wipe store-partition store-failover store-switchover "
+          "store-restart [...]\n");
 }
 
 static const char *told_rows(enum results_format format) {

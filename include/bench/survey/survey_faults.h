@@ -8,7 +8,7 @@
 #include "core/trace/header.h"
 #include "systems/subject/scenario/faults.h"
 
-enum { SURVEY_FAULTS_MAX = 40, SURVEY_STATEMENTS_BYTES = 128 };
+enum { SURVEY_FAULTS_MAX = 48, SURVEY_STATEMENTS_BYTES = 128 };
 
 /* Returns the nth, of real systems and services together, or NULL after the last. */
 const struct fault_form *survey_fault_at(int nth);
@@ -17,11 +17,17 @@ int survey_fault_index(const struct fault_form *self);
 /* Returns the nth of their different names, or NULL after the last. */
 const char *survey_fault_name(int nth);
 
-/* Adds the statements that begin it.  `words` needs only the link, for COURSE_EACH_LINK. */
+/* Adds the statements that begin it.  `words` needs the link for COURSE_EACH_LINK, and may have
+ * another target than the usual one. */
 void survey_fault_add_beginning(const struct fault_form *self, struct form_words words,
                                 struct text *out);
 /* Returns the statements that repair it, or "". */
 const char *survey_fault_repair(const struct fault_form *self);
+
+/* Is it the row without a fault, against which the others are held? */
+static inline bool survey_fault_is_baseline(const struct fault_form *self) {
+    return self->survey->course == COURSE_NO_FAULT;
+}
 
 /* Does something end it?  A clock step or a switchover needs no repair. */
 static inline bool survey_fault_is_repaired(const struct fault_form *self) {

@@ -1,5 +1,9 @@
 /* A position is a fault.  The further rows of `link-cut` are its parts, and are added as soon as
- * the first cluster has shown how many links differ. */
+ * the first cluster has shown how many links differ.
+ *
+ * The baseline is the row of a service that has no fault.  The other rows run beside it, but their
+ * results are held back until it has ended, and are dropped if it has failed.  So each shard plays
+ * it, though only the first one tells of a pass. */
 #include "bench/survey/survey.h"
 
 #include <stdlib.h>
@@ -25,6 +29,11 @@
 #include "systems/subject/subjects.h"
 #include "systems/subject/trace/setup.h"
 
+struct held_run {
+    struct held_run *next;
+    struct campaign_run *run;
+};
+
 struct survey {
     const struct survey_request *request;
     struct reporter reporter;
@@ -32,10 +41,24 @@ struct survey {
     const struct fault_form *teacher; /* is still to be played, only to show the lease; or NULL */
     struct run_place next_link;       /* its part is 0 until `link-cut` has begun */
     struct scenario scenario;         /* of the row at hand */
+
+    bool lacks_baseline;    /* it belongs to another shard, and is still to be played */
+    uint64_t baselines_due; /* runs of it that have not ended */
+    bool has_baseline_failed;
+    struct held_run *held; /* in the order in which they have ended */
 };
 
 static bool is_of_service(const struct survey_request *request) {
     return request->spec.header.subject == &subject_service;
+}
+
+static bool is_in_shard(const struct survey_request *request, int position) {
+    return (uint64_t)position % request->limits.shard.count + 1 == request->limits.shard.index;
+}
+
+static bool is_baseline(const struct campaign_run *run) {
+    const struct survey_row *row = run->own;
+    return survey_fault_is_baseline(row->plan.fault);
 }
 
 static int64_t fault_us(const struct survey_request *request) {
@@ -59,12 +82,10 @@ static int64_t expected_us(const struct scenario *scenario, const struct fault_f
     return us;
 }
 
-/* The long rows start first.  Only those that move a clock pay for tracing. */
+/* The long rows start first. */
 static void plan_system(struct survey *self, const struct fault_form *fault,
                         struct campaign_run *run) {
     struct system_setup *setup = system_setup(&run->spec.header);
-    setup->movable_clocks =
-        fault->survey->proof == IMPACT_CLOCKS_MOVED || self->request->has_movable_clocks;
     setup->moves_first_leader |=
         run->place.part > 0 && (int)run->place.part == self->board->link_count;
 
@@ -96,6 +117,10 @@ static void plan_run(struct survey *self, const struct fault_form *fault,
 
     run->spec = request->spec;
     text_copy(run->spec.header.scenario, sizeof run->spec.header.scenario, run->name);
+
+    /* Only the rows that move a clock pay for tracing. */
+    system_setup(&run->spec.header)->movable_clocks =
+        fault->survey->proof == IMPACT_CLOCKS_MOVED || request->has_movable_clocks;
     if (!is_of_service(request))
         plan_system(self, fault, run);
 }
@@ -123,13 +148,12 @@ static enum err check_fault(struct survey *self, const struct fault_form *fault,
 /* Returns a fault of another shard that shows the lease, if this one needs that before any of its
  * own does; else NULL. */
 static const struct fault_form *find_teacher(const struct survey_request *request) {
-    const struct shard_number shard = request->limits.shard;
     const struct fault_form *teacher = NULL;
     bool is_shown = request->fault_us > 0, is_needed = false;
 
     for (int i = 0; i < request->fault_count; i++) {
         const struct fault_form *fault = request->fault[i];
-        if ((uint64_t)i % shard.count + 1 == shard.index) {
+        if (is_in_shard(request, i)) {
             is_needed |= !is_shown && trial_goes_by_lease(fault);
             is_shown |= trial_shows_lease(fault);
         } else if (teacher == NULL && trial_shows_lease(fault)) {
@@ -169,6 +193,16 @@ static enum campaign_next next_fault(struct survey *self, struct campaign_run *r
 
 static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
     struct survey *self = campaign->context;
+    if (self->has_baseline_failed)
+        return NEXT_NONE;
+
+    if (self->lacks_baseline) {
+        self->lacks_baseline = false;
+        run->place.position = 0;
+        plan_run(self, self->request->fault[0], run);
+        return NEXT_EXTRA;
+    }
+
     if (self->teacher != NULL) {
         plan_run(self, self->teacher, run);
         self->teacher = NULL;
@@ -183,6 +217,11 @@ static enum campaign_next next(struct campaign *campaign, struct campaign_run *r
     }
 
     return run->place.position < campaign->count ? next_fault(self, run) : NEXT_NONE;
+}
+
+static bool wants(const struct campaign *campaign, const struct campaign_run *run) {
+    const struct survey *self = campaign->context;
+    return !self->has_baseline_failed || is_baseline(run);
 }
 
 static void play(const struct campaign *campaign, struct campaign_run *run) {
@@ -219,14 +258,8 @@ static void report(struct reporter *reporter, struct entry *entry, struct campai
         results->show = shown;
 }
 
-static void take(struct campaign *campaign, struct campaign_run *run) {
-    struct survey *self = campaign->context;
+static void add_entry(struct survey *self, struct campaign_run *run) {
     const struct survey_row *row = run->own;
-
-    /* A worker that was killed has not taken its flag down. */
-    if (run->result.err != ERR_NONE)
-        self->board->may_show_lease[survey_fault_index(row->plan.fault)] = false;
-
     struct entry *entry =
         row->plan.only_learns ? NULL : survey_entry_add(&self->reporter.results, run);
     if (entry == NULL)
@@ -239,6 +272,65 @@ static void take(struct campaign *campaign, struct campaign_run *run) {
     add_repetition(&self->reporter.results, row, entry);
     report(&self->reporter, entry, run);
     entry->scenario = NULL;
+}
+
+static void hold(struct survey *self, struct campaign_run *run) {
+    struct held_run **end = &self->held;
+    while (*end != NULL)
+        end = &(*end)->next;
+
+    *end = calloc(1, sizeof **end);
+    if (*end != NULL)
+        (*end)->run = campaign_run_hold(run);
+    else
+        self->reporter.results.lacks_memory = true;
+}
+
+static void release_held(struct survey *self) {
+    while (self->held != NULL) {
+        struct held_run *held = self->held;
+        self->held = held->next;
+        if (!self->has_baseline_failed)
+            add_entry(self, held->run);
+
+        campaign_run_release(held->run);
+        free(held);
+    }
+}
+
+static void take_baseline(struct survey *self, struct campaign_run *run) {
+    const struct run_result *result = &run->result;
+    self->has_baseline_failed |= result->has_started && (result->verdict.exit == EXIT_VIOLATED ||
+                                                         result->cause == CAUSE_BUSY_MACHINE);
+    if (is_in_shard(self->request, 0) || result->verdict.exit != EXIT_HOLDS)
+        add_entry(self, run);
+    if (--self->baselines_due == 0)
+        release_held(self);
+}
+
+static void take(struct campaign *campaign, struct campaign_run *run) {
+    struct survey *self = campaign->context;
+    const struct survey_row *row = run->own;
+
+    /* A worker that was killed has not taken its flag down. */
+    if (run->result.err != ERR_NONE)
+        self->board->may_show_lease[survey_fault_index(row->plan.fault)] = false;
+
+    if (is_baseline(run))
+        take_baseline(self, run);
+    else if (self->baselines_due > 0)
+        hold(self, run);
+    else
+        add_entry(self, run);
+}
+
+static void skip_other_rows(struct survey *self) {
+    for (int i = 1; i < self->request->fault_count; i++) {
+        const struct fault_form *fault = self->request->fault[i];
+        struct err_info why;
+        if (is_in_shard(self->request, i) && check_fault(self, fault, &why) == ERR_NONE)
+            survey_entry_add_skipped(&self->reporter.results, fault->name, (uint64_t)i);
+    }
 }
 
 static int check_all_faults(struct survey *self) {
@@ -276,8 +368,13 @@ static int play_all(struct survey *self) {
         .next = next,
         .play = play,
         .take = take,
+        .wants = wants,
     };
     campaign_play(&campaign, &request->limits);
+
+    release_held(self);
+    if (self->has_baseline_failed)
+        skip_other_rows(self);
     results_add_campaign(results, &campaign);
 
     return reporter_close(&self->reporter);
@@ -294,6 +391,11 @@ int survey_play(const struct survey_request *request) {
     self->request = request;
     self->board = board;
     self->teacher = find_teacher(request);
+    if (is_of_service(request) && request->limits.shard.index <= (uint64_t)request->fault_count) {
+        self->lacks_baseline = !is_in_shard(request, 0);
+        self->baselines_due = self->lacks_baseline ? 1 : request->limits.repeats;
+    }
+
     const int exit = play_all(self);
 
     (void)munmap(board, sizeof *board);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "bench/survey/survey_advice.h"
+#include "bench/survey/survey_baseline.h"
 #include "bench/survey/survey_proof.h"
 #include "bench/survey/survey_results.h"
 #include "bench/survey/survey_row.h"
@@ -155,7 +156,11 @@ static void tell_service(const struct service_trial *trial, struct entry *entry,
     if (entry->is_skipped || entry->cause == CAUSE_GAVE_UP)
         return;
 
-    advice_describe(trial, words);
+    if (survey_fault_is_baseline(trial->fault))
+        baseline_describe(trial, entry->exit != EXIT_HOLDS ? entry->reason : NULL, words);
+    else
+        advice_describe(trial, words);
+
     if (entry->cause == CAUSE_BUSY_MACHINE && words->reason.length > 0)
         text_add(&words->reason, ", but waiting for a core can explain that");
 }
@@ -237,14 +242,32 @@ static void note_client(struct results *results, const struct campaign_run *run)
     results_add_lines(results, &results->notes, note.data);
 }
 
+static void clear_figures(struct entry *entry) {
+    for (int i = 0; i < SURVEY_FIGURES; i++)
+        entry->figure[i] = SUMMARY_UNMEASURED;
+}
+
+void survey_entry_add_skipped(struct results *results, const char *fault, uint64_t position) {
+    struct entry *entry = results_add(results, fault, fault);
+    if (entry == NULL)
+        return;
+
+    clear_figures(entry);
+    entry->place.position = position;
+    entry->is_skipped = true;
+    entry->reason = "the row " SURVEY_NO_FAULT " has not passed";
+    results_add_lines(
+        results, &results->notes,
+        "The other rows are skipped: what a fault does cannot be told until " SURVEY_NO_FAULT
+        " passes.");
+}
+
 struct entry *survey_entry_add(struct results *results, const struct campaign_run *run) {
     struct entry *entry = run_entry_add(results, run, run->spec.header.scenario);
     if (entry == NULL)
         return NULL;
 
-    for (int i = 0; i < SURVEY_FIGURES; i++)
-        entry->figure[i] = SUMMARY_UNMEASURED;
-
+    clear_figures(entry);
     if (entry->is_measured) {
         replace_words(results, run, entry);
         if (entry->summary.downtime_us != SUMMARY_UNMEASURED)

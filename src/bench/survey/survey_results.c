@@ -14,6 +14,7 @@
 #include "report/repeat.h"
 #include "report/run_record.h"
 #include "report/sections.h"
+#include "systems/subject/scenario/faults.h"
 
 enum { ROW_BYTES = 4000, SAID_BYTES = 16000 };
 
@@ -54,6 +55,7 @@ const struct entry *survey_worst_entry(const struct results *results) {
 
 static void describe_worst(const struct entry *worst, struct text *out) {
     const struct summary *summary = &worst->summary;
+    const bool is_baseline = text_equal(worst->group, SURVEY_NO_FAULT);
     const char *fault =
         text_temp("%s %s", strspn(worst->group, "aeiou") > 0 ? "an" : "a", worst->group);
 
@@ -72,8 +74,16 @@ static void describe_worst(const struct entry *worst, struct text *out) {
                   summary->app.is_busy ? SUMMARY_BUSY_MARK : "");
     else if (worst->cause == CAUSE_NOT_STARTED || worst->exit == EXIT_USAGE)
         text_add(out, worst->reason);
+    else if (worst->exit != EXIT_HOLDS && is_baseline)
+        text_addf(out, "without any fault%s, %s",
+                  worst->figure[SURVEY_SUCCESSORS] != SUMMARY_UNMEASURED ? " but the final crash"
+                                                                         : "",
+                  worst->reason);
     else if (worst->exit != EXIT_HOLDS)
         text_addf(out, "with %s, %s", fault, worst->reason);
+    else if (summary->downtime_us > 0 && is_baseline)
+        text_addf(out, "the longest downtime, %s, came without any fault",
+                  summary_cell(summary, SUMMARY_DOWNTIME).data);
     else if (summary->downtime_us > 0)
         text_addf(out, "%s caused the longest downtime, %s", fault,
                   summary_cell(summary, SUMMARY_DOWNTIME).data);
@@ -162,6 +172,8 @@ static void describe_failed_runs(const struct entry_group *group, struct text *o
 static bool needs_reason(const struct results *results, const struct entry *entry) {
     const struct entry *worst = survey_worst_entry(results);
     if (entry->exit == EXIT_USAGE && worst != NULL && text_equal(entry->reason, worst->reason))
+        return false;
+    if (entry->is_skipped && !entry->is_measured) /* one note speaks for all of these */
         return false;
 
     return (entry->is_skipped || entry->exit != EXIT_HOLDS) && entry->cause != CAUSE_INTERRUPTED &&

@@ -28,7 +28,7 @@
 #define MARGIN_US (2 * US_PER_S)
 #define TAKEOVER_LEAST_US (30 * US_PER_S)  /* no takeover is given up on sooner */
 #define SPLIT_MOST_US (30 * US_PER_S)      /* a split brain that lasts is watched no longer */
-#define SHUTDOWN_MOST_US (30 * US_PER_S)   /* then a store that has not stopped is killed */
+#define SHUTDOWN_MOST_US (30 * US_PER_S)   /* then a node that has not stopped is killed */
 #define TCP_PAUSE_MOST_US (120 * US_PER_S) /* between two tries to send the same data */
 enum {
     TAKEOVER_FACTOR = 4, /* a takeover may take so many times as long as an earlier one */
@@ -37,13 +37,15 @@ enum {
 
 void trial_begin(struct service_trial *self, const struct fault_form *fault,
                  struct trial_times *times) {
-    const struct trial_takeover none = { NODE_NONE, NODE_NONE, TIME_PAST, TIME_NEVER };
+    const struct trial_takeover none = { NODE_NONE, NODE_NONE, SET_EMPTY, TIME_PAST, TIME_NEVER };
     *self = (struct service_trial){ .fault = fault,
                                     .times = times,
                                     .waits_for = "the fault to begin",
                                     .limit_us = TIME_NEVER,
                                     .failover = none,
                                     .last_step = none,
+                                    .moves = { .holder = NODE_NONE, .shortest_us = TIME_NEVER },
+                                    .restarted = NODE_NONE,
                                     .store_away_us = TIME_PAST,
                                     .calm_us = TIME_NEVER };
 }
@@ -53,13 +55,14 @@ void trial_begin(struct service_trial *self, const struct fault_form *fault,
 /* Returns the statements that begin the fault, which last as long as the trial. */
 static const char *beginning(struct service_trial *self) {
     struct text statements = text_in(self->statements, sizeof self->statements);
-    survey_fault_add_beginning(self->fault, (struct form_words){ 0 }, &statements);
+    const char *target = self->restarted != NODE_NONE ? node_name(self->restarted) : NULL;
+    survey_fault_add_beginning(self->fault, (struct form_words){ .target = target }, &statements);
     return self->statements;
 }
 
 bool trial_goes_by_lease(const struct fault_form *fault) {
     return fault->survey->course == COURSE_STANDBY_AWAY ||
-           fault->survey->course == COURSE_STORE_AWAY || fault->survey->course == COURSE_BRIEF ||
+           fault->survey->course == COURSE_OVER_LEASE || fault->survey->course == COURSE_BRIEF ||
            fault->survey->course == COURSE_STORE_FAILOVER;
 }
 
@@ -97,6 +100,11 @@ static int64_t watch_us(const struct monitor *monitor) {
            MARGIN_US;
 }
 
+/* Returns how long the copies are left alone in the row without a fault. */
+static int64_t quiet_us(const struct service_trial *self) {
+    return self->times->for_us > 0 ? self->times->for_us : TRIAL_QUIET_US;
+}
+
 /* Returns how long a takeover is waited for, if a similar one took known_us (0: none is known). */
 static int64_t patience_us(const struct service_trial *self, const struct monitor *monitor,
                            int64_t known_us) {
@@ -131,6 +139,15 @@ static bool awaits_lease(const struct service_trial *self) {
 
 /* ---- what is so ---- */
 
+static uint8_t count_copies(const struct monitor *monitor) {
+    return (uint8_t)(monitor->header.elect.nodes - system_setup(&monitor->header)->store_nodes);
+}
+
+/* Has a judge found something, even if a busy machine may be to blame? */
+static bool has_violation(const struct monitor *monitor) {
+    return monitor->verdict.violations > 0;
+}
+
 /* Is a node still starting after the repair, or is a copy waiting for TCP to try again? */
 static bool is_any_behind(const struct state *state) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -153,7 +170,7 @@ static uint8_t successor(const struct work *work, uint8_t number,
         const struct work_stretch *stretch = &lock->stretch[i];
         const bool has_worked = time_max(stretch->first_us, stretch->last_us) > loss->from_us ||
                                 set_has(set_and(lock->open, work->awake), i);
-        if (i != loss->old_holder && has_worked &&
+        if (i != loss->old_holder && !set_has(loss->stopped, i) && has_worked &&
             (found == NODE_NONE || stretch->first_us < lock->stretch[found].first_us))
             found = i;
     }
@@ -250,6 +267,69 @@ static const char *ask(struct service_trial *self, const char *statements) {
     return statements;
 }
 
+/* ---- the start ---- */
+
+/* The holder is the copy that was last to begin a stretch of work. */
+static void follow_moves(struct trial_moves *self, const struct work *work) {
+    const struct work_stretch *stretch = work->lock[0].stretch;
+    const bool may_take_turns = work->is_belief && work->lock[0].gaps > 0;
+    if (may_take_turns)
+        return;
+
+    uint8_t holder = 0;
+    for (uint8_t i = 1; i < NODES_MAX; i++) {
+        if (stretch[i].first_us > stretch[holder].first_us)
+            holder = i;
+    }
+
+    if (self->holder != NODE_NONE && self->holder != holder) {
+        const int64_t held_us = stretch[holder].first_us - self->last_us;
+        if (self->count++ > 0) {
+            self->shortest_us = time_min(self->shortest_us, held_us);
+            self->longest_us = time_max(self->longest_us, held_us);
+        }
+        self->last_us = stretch[holder].first_us;
+    }
+    self->holder = holder;
+}
+
+/* Returns the copy whose last work lies furthest back, or the last of several. */
+static uint8_t idlest_copy(const struct monitor *monitor) {
+    const struct work_copy *copy = system_state(&monitor->state)->work.copy;
+    uint8_t found = 0;
+    for (uint8_t i = 1; i < count_copies(monitor); i++) {
+        if (copy[i].worked_us <= copy[found].worked_us)
+            found = i;
+    }
+
+    return found;
+}
+
+static const char *while_left_alone(struct service_trial *self, const struct monitor *monitor,
+                                    int64_t now_us) {
+    const struct work *work = &system_state(&monitor->state)->work;
+    follow_moves(&self->moves, work);
+    follow_outage(self, monitor, now_us);
+    plan(self);
+
+    wait_for(self, "the end of the time without a fault", work->ready_us + quiet_us(self));
+    if (now_us < self->limit_us)
+        return "";
+    if (has_violation(monitor))
+        return finish(self, TRIAL_PASSES, monitor, now_us);
+
+    /* A copy that starts afresh would end the outage, and so hide it. */
+    const struct work_cost cost = work_cost(work, now_us);
+    if (cost.is_down) {
+        wait_for(self, "the work to go on",
+                 cost.last.from_us + patience_us(self, monitor, self->known_us));
+        return now_us >= self->limit_us ? finish(self, TRIAL_NOBODY_WORKS, monitor, now_us) : "";
+    }
+
+    self->restarted = idlest_copy(monitor);
+    return ask(self, beginning(self));
+}
+
 /* ---- the fault ---- */
 
 static bool is_silent(const struct service_trial *self) {
@@ -291,6 +371,9 @@ static int64_t fault_end_us(const struct service_trial *self, const struct monit
     const enum survey_course course = self->fault->survey->course;
     if (course == COURSE_BRIEF)
         return failover->from_us + (is_store_stopping(self, monitor) ? SHUTDOWN_MOST_US : 0);
+    if (course == COURSE_NO_FAULT)
+        return failover->from_us +
+               (monitor->state.node[self->restarted].live ? SHUTDOWN_MOST_US : 0);
     if (self->times->for_us > 0)
         return failover->from_us + self->times->for_us;
 
@@ -325,7 +408,8 @@ static void learn(struct service_trial *self) {
 static const char *during_fault(struct service_trial *self, const struct monitor *monitor,
                                 int64_t now_us) {
     const bool is_due = !trial_goes_by_lease(self->fault) && self->times->for_us == 0 &&
-                        self->failover.new_holder == NODE_NONE;
+                        self->failover.new_holder == NODE_NONE &&
+                        !survey_fault_is_baseline(self->fault);
     if (self->failover.new_holder != NODE_NONE)
         learn(self);
 
@@ -393,6 +477,35 @@ static bool recovery_awaits_lease(struct service_trial *self, int64_t now_us) {
     return true;
 }
 
+/* A copy that was just restarted would hide that the old standbys no longer compete.  So the last
+ * step crashes it, too.  If it is the only standby, it is left to grow old instead. */
+static bool is_only_standby_new(const struct service_trial *self, const struct monitor *monitor) {
+    return self->restarted != NODE_NONE && count_copies(monitor) == 2;
+}
+
+/* Returns how long the recovery lasts at least, once the store serves. */
+static int64_t recovery_least_us(const struct service_trial *self, const struct monitor *monitor) {
+    const enum survey_course course = self->fault->survey->course;
+    if (is_only_standby_new(self, monitor))
+        return quiet_us(self);
+
+    return course == COURSE_OVER_LEASE || course == COURSE_BRIEF ? self->planned_us : 0;
+}
+
+static const char *end_recovery(struct service_trial *self, const struct monitor *monitor,
+                                int64_t now_us) {
+    if (survey_fault_is_baseline(self->fault) && has_violation(monitor))
+        return finish(self, TRIAL_PASSES, monitor, now_us);
+
+    take_numbers(self, monitor, now_us);
+    if (self->restarted == NODE_NONE || is_only_standby_new(self, monitor))
+        return ask(self, LAST_STEP);
+
+    text_format(self->statements, sizeof self->statements, LAST_STEP " %s",
+                node_name(self->restarted));
+    return ask(self, self->statements);
+}
+
 static const char *during_recovery(struct service_trial *self, const struct monitor *monitor,
                                    int64_t now_us) {
     const struct state *state = &monitor->state;
@@ -402,12 +515,10 @@ static const char *during_recovery(struct service_trial *self, const struct moni
 
     /* A store may give each lease its full time again when it is back, and TCP's pause before its
      * next try can be as long as the fault was. */
-    const enum survey_course course = self->fault->survey->course;
     const int64_t repair_us = self->began_us[TRIAL_RECOVERY];
     const int64_t back_us = time_min(time_max(repair_us, self->store_away_us),
                                      repair_us + header_start_us(&monitor->header));
-    const bool may_expire = course == COURSE_STORE_AWAY || course == COURSE_BRIEF;
-    const int64_t watched_us = back_us + (may_expire ? self->planned_us : 0);
+    const int64_t watched_us = back_us + recovery_least_us(self, monitor);
     const int64_t pause_us = time_min(back_us - self->began_us[TRIAL_FAULT], TCP_PAUSE_MOST_US);
     wait_for(self, "the service to recover",
              time_max(watched_us, back_us + pause_us) + patience_us(self, monitor, self->known_us));
@@ -435,8 +546,7 @@ static const char *during_recovery(struct service_trial *self, const struct moni
     if (!is_late && now_us < time_max(watched_us, time_plus(self->calm_us, watch_us(monitor))))
         return "";
 
-    take_numbers(self, monitor, now_us);
-    return ask(self, LAST_STEP);
+    return end_recovery(self, monitor, now_us);
 }
 
 /* ---- the last step ---- */
@@ -471,10 +581,13 @@ static void on_asked_command(struct service_trial *self, const struct monitor *m
     struct trial_takeover *loss = self->stage == TRIAL_START ? &self->failover : &self->last_step;
     loss->old_holder = monitor->state.availability.failovers.leader;
     loss->from_us = event->t_us;
-    if (self->stage == TRIAL_START)
+    if (self->stage == TRIAL_START) {
         self->began_with = event->command.kind;
-    else
-        loss->old_holder = set_first(event->command.who);
+    } else {
+        const struct node_set who = event->command.who;
+        loss->stopped = who;
+        loss->old_holder = set_first(set_count(who) > 1 ? set_without(who, self->restarted) : who);
+    }
 
     enter(self, self->stage + 1, event->t_us);
 }
@@ -506,7 +619,8 @@ const char *trial_next(struct service_trial *self, const struct monitor *monitor
     switch (self->stage) {
     case TRIAL_START:
         self->store_leader = set_first(system_state(&monitor->state)->store.leaders);
-        return ask(self, beginning(self));
+        return survey_fault_is_baseline(self->fault) ? while_left_alone(self, monitor, now_us)
+                                                     : ask(self, beginning(self));
     case TRIAL_FAULT:
         follow_outage(self, monitor, now_us);
         return during_fault(self, monitor, now_us);

@@ -4,6 +4,9 @@
  * no fixed scenario: it looks at the work and says what to play next.  It has four stages: the
  * start, the fault, the recovery, and a last step in which the copy that works is crashed.
  *
+ * In the row without a fault the start lasts long, and the restart of a waiting copy takes the
+ * place of the fault.
+ *
  * This module does no I/O.  bench/survey/survey_advice.h puts a trial into words.
  */
 #pragma once
@@ -23,6 +26,7 @@
 #define TRIAL_LOOK_US (100 * US_PER_MS) /* call trial_next() at least this often */
 #define TRIAL_TAKEOVER_S 70             /* the usual limit of a takeover: a lease of 60 s fits */
 #define TRIAL_GUESS_US (15 * US_PER_S)  /* a fault lasts so long while no lease is known */
+#define TRIAL_QUIET_US (60 * US_PER_S)  /* the row without a fault waits so long */
 
 /* What all trials of a survey share.  Each time is 0 if it is not given, or not known yet. */
 struct trial_times {
@@ -50,14 +54,23 @@ enum trial_failure {
 /* The loss of a holder. */
 struct trial_takeover {
     uint8_t old_holder, new_holder; /* NODE_NONE: there is none, so far */
+    struct node_set stopped;        /* in the last step; their last lines are no takeover */
     int64_t from_us;
     int64_t took_us; /* TIME_NEVER without a new holder */
+};
+
+/* The changes of the first lock's holder while nothing is done to the service. */
+struct trial_moves {
+    uint8_t holder;
+    uint32_t count;
+    int64_t last_us;
+    int64_t shortest_us, longest_us; /* between two of them */
 };
 
 /* A time that has not happened is TIME_PAST. */
 struct service_trial {
     const struct fault_form *fault;
-    char statements[SURVEY_STATEMENTS_BYTES]; /* that begin it */
+    char statements[SURVEY_STATEMENTS_BYTES]; /* the latest that had to be put together */
     struct trial_times *times;                /* borrowed */
     enum trial_stage stage;
     int64_t began_us[TRIAL_OVER + 1];
@@ -78,6 +91,8 @@ struct service_trial {
 
     /* Evidence for what to change. */
     enum command_kind began_with;
+    struct trial_moves moves;
+    uint8_t restarted;      /* in the row without a fault, or NODE_NONE */
     int64_t planned_us;     /* the length of a fault that is to outlast the lease */
     int64_t known_us;       /* the longest takeover that was known when the last wait began */
     int64_t store_away_us;  /* the last time at which the store did not serve */

@@ -62,7 +62,8 @@ static int choose_faults(const struct options *options, struct survey_request *r
         const char *name = survey_fault_name(i);
         const struct fault_form *fault = survey_fault_find(name, header);
         if (fault != NULL)
-            is_chosen[survey_fault_index(fault)] = (names >> i & 1) != 0;
+            is_chosen[survey_fault_index(fault)] =
+                (names >> i & 1) != 0 || survey_fault_is_baseline(fault);
         else if ((names >> i & 1) != 0 && request->needs_all)
             return setup_refuse("--only: `%s` %s", name, survey_fault_why_not(name, header));
     }

@@ -34,3 +34,5 @@ bool packet_rule_covers(const struct packet_rule *self, uint8_t node, uint8_t pe
 bool packet_rules_lie_between(const struct packet_rules *self, uint8_t one, uint8_t other);
 /* Returns the nodes that have a rule. */
 struct node_set packet_rules_nodes(const struct packet_rules *self);
+/* Returns those with a rule against all packets of all these peers. */
+struct node_set packet_rules_closed_to(const struct packet_rules *self, struct node_set peers);

@@ -57,5 +57,5 @@ struct outage state_write_outage(const struct state *state, int64_t from_us, int
 /* Who leads the system's nodes.  In a service these are not the leaders of the run. */
 const struct availability *state_system_leaders(const struct state *state);
 
-/* Is there a store, of which no node that is awake leads? */
+/* Is there a store, of which no node that is awake and open to the copies leads? */
 bool state_store_is_away(const struct state *state);

@@ -68,6 +68,9 @@ const struct fault_form sandbox_faults[] = {
              .proof = IMPACT_CLOCKS_MOVED) },
 
     /* Of a service, those that find most come first. */
+    { SURVEY_NO_FAULT, .like = "shutdown",
+      SURVEY("The copies are left alone. Then a waiting one is restarted, as in a deployment.",
+             .proof = IMPACT_NODES_STOPPED, .scope = FOR_SERVICE, .course = COURSE_NO_FAULT) },
     { "partition", .like = "isolate",
       SURVEY("The lock's holder is partitioned from all other nodes.",
              .proof = IMPACT_PACKETS_DROPPED, .scope = FOR_SERVICE, .course = COURSE_HOLDER_AWAY) },
@@ -82,10 +85,14 @@ const struct fault_form sandbox_faults[] = {
              .proof = IMPACT_NODES_STOPPED, .scope = FOR_SERVICE, .course = COURSE_HOLDER_DOWN) },
     { "store-kill", .like = "kill",
       SURVEY("The store loses power, and returns with its disk.", .proof = IMPACT_NODES_STOPPED,
-             .scope = FOR_STORE, .course = COURSE_STORE_AWAY, .target = "store") },
+             .scope = FOR_STORE, .course = COURSE_OVER_LEASE, .target = "store") },
     { "store-pause", .like = "pause",
       SURVEY("The store is paused.", .proof = IMPACT_NODES_PAUSED, .scope = FOR_STORE,
-             .course = COURSE_STORE_AWAY, .target = "store") },
+             .course = COURSE_OVER_LEASE, .target = "store") },
+    { "store-refusal", "block store reject with leader others\nreset store all", "heal",
+      .traits = TRAIT_NOT_DRAWN,
+      SURVEY("The store's connections are reset, and it refuses new ones.",
+             .proof = IMPACT_PACKETS_DROPPED, .scope = FOR_STORE, .course = COURSE_OVER_LEASE) },
     { "store-wipe", .like = "shutdown", .repair = "wipe store\nrevive all",
       SURVEY("The store is restarted with an empty disk.", .proof = IMPACT_DISKS_WIPED,
              .scope = FOR_STORE, .course = COURSE_BRIEF, .target = "store") },
@@ -117,6 +124,15 @@ const struct fault_form sandbox_faults[] = {
     { "shutdown", .like = "shutdown",
       SURVEY("The holder is shut down gracefully, with SIGTERM.", .proof = IMPACT_NODES_STOPPED,
              .scope = FOR_SERVICE, .course = COURSE_HOLDER_DOWN) },
+    /* Not the store's clock: its step ends a lease early, which no service can prevent. */
+    { "clock-forward", .like = "clock-forward",
+      SURVEY("The holder's clock jumps an hour ahead, and later back to the true time.",
+             .proof = IMPACT_CLOCKS_MOVED, .scope = FOR_SERVICE, .course = COURSE_OVER_LEASE,
+             .step = "1h") },
+    { "clock-back", .like = "clock-back",
+      SURVEY("The holder's clock jumps back by 90 s, and later ahead to the true time.",
+             .proof = IMPACT_CLOCKS_MOVED, .scope = FOR_SERVICE, .course = COURSE_OVER_LEASE,
+             .step = "90s") },
 
     /* These are not surveyed. */
     { "manager-stop", "stop-manager {target}", "revive all", .family = FAMILY_MANAGER,

@@ -47,14 +47,17 @@ enum rules_change packet_rules_command(struct packet_rules *self, const struct c
     return RULES_CHANGED;
 }
 
+static bool names_peers(const struct packet_rule *self) {
+    return self->filter.with_outside || !set_is_empty(self->peers);
+}
+
 bool packet_rule_covers(const struct packet_rule *self, uint8_t node, uint8_t peer) {
     if (node == CLIENT_OUTSIDE || node == peer || !set_has(self->nodes, node))
         return false;
     if (peer == CLIENT_OUTSIDE)
         return self->filter.with_outside;
 
-    const bool names_peers = self->filter.with_outside || !set_is_empty(self->peers);
-    return !names_peers || set_has(self->peers, peer);
+    return !names_peers(self) || set_has(self->peers, peer);
 }
 
 bool packet_rules_lie_between(const struct packet_rules *self, uint8_t one, uint8_t other) {
@@ -70,5 +73,16 @@ struct node_set packet_rules_nodes(const struct packet_rules *self) {
     struct node_set nodes = SET_EMPTY;
     for (int i = 0; i < self->count; i++)
         nodes = set_or(nodes, self->rule[i].nodes);
+    return nodes;
+}
+
+struct node_set packet_rules_closed_to(const struct packet_rules *self, struct node_set peers) {
+    struct node_set nodes = SET_EMPTY;
+    for (const struct packet_rule *rule = self->rule; rule < self->rule + self->count; rule++) {
+        if (rule->filter.match == MATCH_ALL &&
+            (!names_peers(rule) || set_is_empty(set_minus(peers, rule->peers))))
+            nodes = set_or(nodes, rule->nodes);
+    }
+
     return nodes;
 }

@@ -206,7 +206,11 @@ const struct availability *state_system_leaders(const struct state *state) {
 }
 
 bool state_store_is_away(const struct state *state) {
-    return system_state(state)->is_store && set_is_empty(system_state(state)->store.leaders);
+    const struct system_state *own = system_state(state);
+    const struct node_set copies = set_minus(set_all(state->elect.nodes), own->nodes);
+    return own->is_store &&
+           set_is_empty(
+               set_minus(own->store.leaders, packet_rules_closed_to(&own->packet_rules, copies)));
 }
 
 struct node_set state_acting(const struct state *state) {
