@@ -44,7 +44,6 @@
 #include "systems/node/query.h"
 #include "systems/node/startup.h"
 #include "systems/node/state_line.h"
-#include "systems/subject/subjects.h"
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
@@ -72,7 +71,7 @@ struct system {
     struct fencing fencing;
     struct log_scanner logs;
     struct impact_counter impacts;
-    bool is_service; /* otherwise `service` is all zero */
+    bool has_work; /* otherwise `service` is all zero */
     struct service service;
 
     bool has_input[SANDBOXES_MAX]; /* there may be frames or lines of it */
@@ -138,7 +137,7 @@ static void on_state(struct system *self, uint8_t id, const char *text) {
 static void on_line(struct system *self, uint8_t id, const char *line) {
     if (startup_take_line(&self->startup, id, line))
         return;
-    if (self->is_service && service_take_line(&self->service, id, line))
+    if (self->has_work && service_take_line(&self->service, id, line))
         return;
     if (actions_take_line(&self->actions, id, line))
         return;
@@ -393,7 +392,7 @@ static int64_t work(struct system *self) {
         more |= self->has_input[id];
     }
 
-    while (self->is_service && has_event_space(self) && service_emit_line(&self->service))
+    while (self->has_work && has_event_space(self) && service_emit_line(&self->service))
         continue;
     while (has_event_space(self) && impact_counter_emit(&self->impacts, &sim->ring))
         continue;
@@ -790,8 +789,8 @@ static struct system *new_system(const struct trace_header *header,
     self->nodes = header->elect.nodes;
     self->setup = self->members.setup;
 
-    self->is_service = header->subject == &subject_service;
-    if (self->is_service)
+    self->has_work = programs_print_work(&header->programs);
+    if (self->has_work)
         service_init(&self->service, &self->host);
     actions_init(&self->actions, &self->host, config);
     self->fencing.host = &self->host;
@@ -799,7 +798,7 @@ static struct system *new_system(const struct trace_header *header,
     network_init(&self->network, &self->host, &self->impacts);
     workload_init(&self->workload, &self->members, &self->network, &self->base.sink);
     startup_init(&self->startup, &self->host, &self->actions, &self->workload,
-                 self->is_service ? &self->service : NULL);
+                 self->has_work ? &self->service : NULL);
     return self;
 }
 

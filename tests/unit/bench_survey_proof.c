@@ -82,7 +82,7 @@ static void start_cluster(const char *roles) {
 static void links_of(const char *roles, struct text *out) {
     static struct survey_links links;
     start_cluster(roles);
-    survey_links_find(&links, &monitor.state, state_leader(&monitor.state, now_us));
+    survey_links_find(&links, &monitor.state, state_leader(&monitor.state, now_us), false);
     for (int i = 0; i < links.count; i++)
         text_addf(out, "%s%s%s", i > 0 ? " " : "", node_name(links.link[i].end[0].node),
                   node_name(links.link[i].end[1].node));

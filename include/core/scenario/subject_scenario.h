@@ -119,7 +119,8 @@ struct subject_scenario {
 
     /* Sets up watch->own, so that what has happened until now does not count. */
     void (*begin_watch)(struct condition_watch *watch, const struct state *state);
-    const struct condition_meter *meter;
+    /* Returns the meter of this run; never NULL. */
+    const struct condition_meter *(*meter)(const struct state *state);
 };
 
 /* Returns this part of a subject, or an empty one. */

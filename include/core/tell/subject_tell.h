@@ -34,8 +34,9 @@ struct subject_tell {
     /* Adds its steps for an event; see tell/story_steps.h.  The common causes, such as a kill, are
      * told already.  Returns true if the event is to get no step of a common effect. */
     bool (*story_event)(struct story *story, const struct state *before, const struct event *event);
-    /* Takes the place of story_time(), and so decides when an incident is over. */
-    void (*story_time)(struct story *story, const struct state *state, int64_t now_us);
+    /* Adds what time has shown.  Returns true if that takes the place of story_time(), and so
+     * decides when an incident is over. */
+    bool (*story_time)(struct story *story, const struct state *state, int64_t now_us);
 
     /* ---- explanations ---- */
 

@@ -9,7 +9,6 @@
 #include "core/base/time.h"
 #include "core/trace/header.h"
 #include "core/trace/subject.h"
-#include "systems/subject/subjects.h"
 #include "systems/subject/trace/setup.h"
 
 enum { STATEMENTS_BYTES = 128 };
@@ -126,9 +125,8 @@ void schedule_script_write(const struct schedule *schedule, const struct trace_h
     put_checks(&self);
     out->last_step = self.count;
 
-    /* What faults have done to the waiting copies of a service shows only when their turn comes. */
-    if (header->subject == &subject_service &&
-        header->elect.nodes - system_setup(header)->store_nodes > 1) {
+    /* What faults have done to the nodes that wait shows only when their turn comes. */
+    if (header_has_last_step(header)) {
         put(&self, 1, "crash leader");
         put_expectation(&self, 0, "leader in others");
         put(&self, TENTHS_PER_P / 2, "end");

@@ -106,9 +106,11 @@ static void plan_run(struct survey *self, const struct fault_form *fault,
                                        .failover_us = request->failover_us,
                                        .patience_us = request->patience_us,
                                        .max_downtime_us = request->spec.header.max_downtime_us };
-    survey_row_begin(
-        run->own, (struct survey_plan){ fault, times, .only_learns = fault == self->teacher,
-                                        .has_app = system_setup(&request->spec.header)->has_app });
+    survey_row_begin(run->own, (struct survey_plan){
+                                   fault, times, .only_learns = fault == self->teacher,
+                                   .has_clients = system_setup(&request->spec.header)->has_clients,
+                                   .has_app = system_setup(&request->spec.header)->has_app,
+                                   .has_last_step = header_has_last_step(&request->spec.header) });
 
     struct text name = text_in(run->name, sizeof run->name);
     text_add(&name, fault->name);

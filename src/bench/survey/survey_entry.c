@@ -111,7 +111,43 @@ static void describe_hidden(const struct campaign_run *run, struct text *out) {
                   short_seconds(summary->longest.length_us).data);
 }
 
+/* The numbers of a row leave its last step out. */
+static void tell_last_step(const struct survey_row *row, struct entry *entry,
+                           struct advice *words) {
+    const struct trial_takeover *step = &row->last_step;
+    entry->summary = row->before_last_step;
+    if (step->new_holder == NODE_NONE)
+        return;
+
+    entry->figure[SURVEY_LAST_STEP_US] = step->took_us;
+    if (entry->exit == EXIT_HOLDS && step->took_us >= row->plan.times.for_us) {
+        text_addf(&words->remarks,
+                  "this proves little: a failover took %s, which is longer than the fault\n",
+                  summary_time(step->took_us).data);
+        text_addf(&words->remedies, "give --set fault-time=%s\n",
+                  short_duration(trial_outlast_us(step->took_us)).data);
+    }
+}
+
+/* The run's own reason names a line of a scenario that the user has never seen. */
+static void describe_expectation(const struct campaign_run *run, struct text *out) {
+    const struct survey_row *row = run->own;
+    if (row->last_step.from_us != TIME_NEVER) {
+        text_addf(out, "no node took over when %s was crashed in the last step",
+                  node_name(row->last_step.old_holder));
+    } else if (row->lacks_failover) {
+        text_addf(out, "no node took over from %s", node_name(row->proof.old));
+    } else {
+        text_add(out, "this ");
+        run_failure_describe(&run->result.failure[0], &run->spec, out);
+    }
+}
+
 static void tell_system(const struct campaign_run *run, struct entry *entry, struct advice *words) {
+    const struct survey_row *row = run->own;
+    if (row->last_step.from_us != TIME_NEVER)
+        tell_last_step(row, entry, words);
+
     const struct run_result *result = &run->result;
     const enum property violated =
         result->cause == CAUSE_VIOLATION ? result->property : PROPERTY_COUNT;
@@ -122,11 +158,8 @@ static void tell_system(const struct campaign_run *run, struct entry *entry, str
     if (violated == PROPERTY_A1)
         entry->figure[SURVEY_FAILED_BY] = SURVEY_BY_APP;
 
-    /* The run's own reason names a line of a scenario that the user has never seen. */
-    if (result->cause == CAUSE_EXPECTATION) {
-        text_add(&words->reason, "this ");
-        run_failure_describe(&result->failure[0], &run->spec, &words->reason);
-    }
+    if (result->cause == CAUSE_EXPECTATION)
+        describe_expectation(run, &words->reason);
 
     if (has_cut_link(run->own)) {
         text_add(&words->remarks, "between ");
@@ -223,7 +256,7 @@ static void note_caveats(struct results *results, const struct campaign_run *run
     const struct work *work = &system_state(&run->result.account)->work;
     struct text note = text_local(WORDS_BYTES);
 
-    if (survey_row_is_of_service(run->own) && work->is_belief)
+    if (system_state(&run->result.account)->has_work && work->is_belief)
         work_describe_measure(work, &note);
     else if (run->result.cause == CAUSE_HELD)
         text_add(&note, verdict_caveat(&run->result.verdict));

@@ -68,10 +68,6 @@ static bool applies(enum survey_scope scope, const struct trace_header *header) 
         return !is_service;
     case FOR_SERVICE:
         return is_service;
-    case FOR_NO_STORE:
-        return is_service && system_setup(header)->store_nodes == 0;
-    case FOR_STORE:
-        return is_service && system_setup(header)->store_nodes > 0;
     case FOR_REPLICAS:
         return is_service && system_setup(header)->store_nodes > 1;
     }
@@ -95,12 +91,8 @@ const char *survey_fault_why_not(const char *name, const struct trace_header *he
 
     const struct fault_form *fault;
     for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
-        if (!text_equal(fault->name, name) || fault->survey->scope == FOR_SYSTEM)
-            continue;
-
-        return system_setup(header)->store_nodes == 0
-                   ? "needs a store, and --store none has no nodes"
-                   : "needs a store of several nodes: give --store-nodes 3";
+        if (text_equal(fault->name, name) && fault->survey->scope == FOR_REPLICAS)
+            return "needs a store of several nodes: give --store-nodes 3";
     }
 
     return "is a fault of a real system, and not of a service with a lock";

@@ -9,13 +9,14 @@
 #define LAST_FOLLOWER "last follower"
 
 struct parts_found {
+    bool all_differ;
     int count;
     struct survey_link_end part[NODES_MAX];
 };
 
 /* Adds a node, unless another one has its part already. */
 static void add_part(struct parts_found *self, uint8_t node, const char *part) {
-    for (int i = 0; i < self->count; i++) {
+    for (int i = 0; i < self->count && !self->all_differ; i++) {
         if (text_equal(self->part[i].part, part))
             return;
     }
@@ -36,10 +37,16 @@ static void add_followers(struct parts_found *self, struct node_set followers) {
         add_part(self, set_first(followers), "first follower");
         add_part(self, last, LAST_FOLLOWER);
     }
+
+    for (uint8_t node = 0; node < NODES_MAX && self->all_differ; node++) {
+        if (set_has(followers, node) && node != set_first(followers) && node != last)
+            add_part(self, node, "follower");
+    }
 }
 
-void survey_links_find(struct survey_links *out, const struct state *state, uint8_t leader) {
-    struct parts_found found = { .count = 0 };
+void survey_links_find(struct survey_links *out, const struct state *state, uint8_t leader,
+                       bool all_differ) {
+    struct parts_found found = { .all_differ = all_differ };
     out->count = 0;
     if (leader == NODE_NONE)
         return;

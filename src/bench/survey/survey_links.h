@@ -28,8 +28,10 @@ struct survey_links {
     struct survey_link link[SURVEY_LINKS_MAX]; /* those of the leader and its followers first */
 };
 
-/* Finds them in a cluster that has started.  Without a leader (NODE_NONE) there are none. */
-void survey_links_find(struct survey_links *out, const struct state *state, uint8_t leader);
+/* Finds them in a cluster that has started.  Without a leader (NODE_NONE) there are none.
+ * Of one's own system no symmetry is known, so `all_differ` asks for every link. */
+void survey_links_find(struct survey_links *out, const struct state *state, uint8_t leader,
+                       bool all_differ);
 /* Returns the index of the link between the leader and the last follower, which that row cuts, or
  * -1 if there are fewer than two followers. */
 int survey_links_to_last_follower(const struct survey_links *self);

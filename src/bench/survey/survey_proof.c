@@ -57,7 +57,7 @@ void survey_proof_event(struct survey_proof *self, const struct state *state,
     if (fate != self->fate)
         self->fate_us = event->t_us;
     self->fate = fate;
-    self->was_deposed |= fate != FATE_STAYED;
+    self->was_deposed |= fate != FATE_STAYED && fate != FATE_LEADS_TOO;
     text_copy(self->role, sizeof self->role, state->node[self->old].role_name);
 }
 

@@ -240,7 +240,7 @@ static void add_rows(const struct results *results, enum audience audience, stru
     table_add(out, results, &style);
     if (has_last_step(results))
         document_add(out, BLOCK_REMARK,
-                     "last step: The takeover after a final crash of the holder. The other columns "
+                     "last step: The takeover after a final crash of the leader. The other columns "
                      "leave it out, but `explain` of a trace counts it.");
 
     add_row_lines(results, audience, out);

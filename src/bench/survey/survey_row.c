@@ -8,6 +8,7 @@
 #include "core/trace/availability.h"
 #include "core/trace/command.h"
 #include "core/trace/state.h"
+#include "core/trace/summary.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/writes.h"
@@ -15,6 +16,8 @@
 void survey_row_begin(struct survey_row *self, struct survey_plan plan) {
     *self = (struct survey_row){ .plan = plan, .fault_us = TIME_NEVER, .repair_us = TIME_NEVER };
     self->proof.old = NODE_NONE;
+    self->last_step.new_holder = NODE_NONE;
+    self->last_step.from_us = TIME_NEVER;
     self->link.end[1].node = 1; /* so that it is a link even before one is chosen */
     trial_begin(&self->trial, plan.fault, &self->plan.times);
 }
@@ -38,6 +41,31 @@ static void begin_fault(struct survey_row *self, const struct state *state, int6
     self->down_before_us = writes_cost(&system_state(state)->writes, 0, now_us).paused_us;
 }
 
+/* Follows the last step of a real system, which is the only crash after the fault has begun.
+ * Returns whether the event belongs to it. */
+static bool follow_last_step(struct survey_row *self, const struct state *state,
+                             const struct event *event) {
+    struct trial_takeover *step = &self->last_step;
+    if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_CRASH) {
+        step->old_holder = set_first(event->command.who);
+        step->from_us = event->t_us;
+    }
+
+    if (step->from_us == TIME_NEVER) {
+        if (event->kind == EVENT_EXPECT)
+            self->before_last_step = summary_of(state, event->t_us);
+        return false;
+    }
+
+    if (event->kind == EVENT_LEASE && event->node != step->old_holder &&
+        step->new_holder == NODE_NONE) {
+        step->new_holder = event->node;
+        step->took_us = event->t_us - step->from_us;
+    }
+
+    return true;
+}
+
 void survey_row_event(struct survey_row *self, const struct monitor *monitor,
                       const struct event *event) {
     const struct state *state = &monitor->state;
@@ -54,10 +82,16 @@ void survey_row_event(struct survey_row *self, const struct monitor *monitor,
         return;
     }
 
+    if (!survey_row_is_of_service(self) && follow_last_step(self, state, event))
+        return;
+
     if (self->trial.stage < TRIAL_LAST_STEP)
         survey_proof_event(&self->proof, state, event);
     if (disturbs && is_repair(self, &event->command))
         self->repair_us = time_min(self->repair_us, event->t_us);
+    if (event->kind == EVENT_EXPECT && !event->met && self->repair_us == TIME_NEVER)
+        self->lacks_failover =
+            self->proof.fate == FATE_DOWN && self->plan.fault->survey->course == COURSE_FIXED;
     self->elections += event->kind == EVENT_LEASE;
 }
 

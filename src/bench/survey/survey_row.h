@@ -11,6 +11,7 @@
 #include "core/scenario/faults.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
+#include "core/trace/summary.h"
 
 #define SURVEY_BEFORE_US (3 * US_PER_S) /* a real system runs so long before its fault */
 #define SURVEY_AFTER_US (20 * US_PER_S) /* and after it, unless it has settled sooner */
@@ -21,7 +22,7 @@ struct survey_plan {
     const struct fault_form *fault;
     struct trial_times times; /* a real system has only `for_us` */
     bool only_learns;         /* it is in no table, and is only there to show the lease */
-    bool has_app;
+    bool has_clients, has_app, has_last_step;
 };
 
 struct survey_row {
@@ -34,6 +35,10 @@ struct survey_row {
     uint64_t elections;     /* since the fault */
     int64_t down_before_us; /* the downtime that was known when the fault began */
     int64_t restless_us;    /* the last time at which the cluster did not look settled, or 0 */
+
+    struct trial_takeover last_step; /* its from_us is TIME_NEVER until it begins */
+    struct summary before_last_step;
+    bool lacks_failover; /* nobody has taken over from the leader that the fault has stopped */
 
     /* Of a service. */
     struct service_trial trial;

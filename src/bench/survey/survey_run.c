@@ -39,7 +39,8 @@ static void choose_link(struct survey_observer *self, struct run *run) {
     const struct system_setup *setup = system_setup(&session->header);
 
     struct survey_links links;
-    survey_links_find(&links, state, state_leader(state, session->now_us));
+    survey_links_find(&links, state, state_leader(state, session->now_us),
+                      header_is_own_system(&session->header));
     const int to_last = survey_links_to_last_follower(&links);
     if (!atomic_exchange(&self->board->has_started, true)) {
         self->board->can_move_leader = to_last >= 0 && !state->has_many_leaders &&
@@ -64,12 +65,23 @@ static void choose_link(struct survey_observer *self, struct run *run) {
     run_switch_scenario(run, &self->scenario);
 }
 
+/* A row that has failed needs no last step. */
+static bool is_decided(const struct survey_row *row, const struct monitor *monitor) {
+    if (row->fault_us == TIME_NEVER)
+        return monitor->gave_up[0] != '\0' ||
+               (row->plan.has_last_step && monitor->verdict.violations > 0);
+
+    return row->plan.has_last_step &&
+           (monitor->verdict.expectations_failed > 0 ||
+            (row->last_step.from_us != TIME_NEVER && monitor->verdict.violations > 0));
+}
+
 /* The last line of the scenario waits for the end.  A cluster that has settled need not. */
 static int64_t steer_system(void *context, struct run *run) {
     struct survey_observer *self = context;
     const struct session *session = run_session(run);
 
-    if (session->monitor.gave_up[0] != '\0' && self->row->fault_us == TIME_NEVER)
+    if (is_decided(self->row, &session->monitor))
         run_end(run);
     else if (session->player.index == session->player.count - 1 &&
              survey_row_has_settled(self->row, &session->monitor, session->now_us))

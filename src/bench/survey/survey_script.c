@@ -7,6 +7,9 @@
 #include "core/base/require.h"
 #include "runtime/session/catalog.h"
 
+#define EXPECT_SUCCESSOR "expect leader in others within 20P\n"
+#define LAST_STEP "expect leader within 20P\ncrash leader\n" EXPECT_SUCCESSOR "+1P end"
+
 static void parse(const char *script, struct scenario *out) {
     struct statement_error error;
     ENSURE(scenario_parse(script, strlen(script), "survey", out, &error, 1) == 0);
@@ -22,11 +25,23 @@ void survey_script_add(const char *statements, int64_t after_us, struct text *ou
     }
 }
 
+/* Without clients, the expectations about their writes are left out. */
+static void add_built_in(const char *scenario, bool has_clients, struct text *out) {
+    for (const char *at = scenario, *end = at + strlen(at); at < end;) {
+        size_t length;
+        const char *line = text_next_line(&at, end, &length);
+        const bool needs_clients = text_find(line, length, "expect writes") >= 0 ||
+                                   text_find(line, length, "expect nothing lost") >= 0;
+        if (has_clients || !needs_clients)
+            text_addf(out, "%.*s\n", (int)length, line);
+    }
+}
+
 static void add_fault(const struct survey_row *row, struct text *out) {
     const struct fault_form *fault = row->plan.fault;
     if (fault->survey->course == COURSE_ROLLING) {
         survey_script_add("note the restarts begin", SURVEY_BEFORE_US, out);
-        text_add(out, catalog_scenario(fault->name)->bytes);
+        add_built_in(catalog_scenario(fault->name)->bytes, row->plan.has_clients, out);
         return;
     }
 
@@ -37,13 +52,23 @@ static void add_fault(const struct survey_row *row, struct text *out) {
     survey_script_add(statements.data, SURVEY_BEFORE_US, out);
 }
 
-/* A node that returned would reset the connections on which the application hangs. */
+/* Does the fault leave the leader down, so that another node has to take over? */
+static bool stops_leader(const struct fault_survey *fault) {
+    return fault->proof == IMPACT_NODES_STOPPED && fault->course == COURSE_FIXED &&
+           fault->target == NULL;
+}
+
+/* A node that returned would reset the connections on which the application hangs, or hide that
+ * no other can take over. */
 static void add_repair(const struct survey_row *row, struct text *out) {
-    const char *repair = survey_fault_repair(row->plan.fault);
-    const bool awaits_app = row->plan.has_app && strstr(repair, "revive") != NULL;
-    if (awaits_app)
-        survey_script_add("wait app settled", row->plan.times.for_us, out);
-    survey_script_add(repair, awaits_app ? 0 : row->plan.times.for_us, out);
+    const char *repair = survey_fault_repair(row->plan.fault), *before = "";
+    if (row->plan.has_app && strstr(repair, "revive") != NULL)
+        before = "wait app settled\n";
+    if (row->plan.has_last_step && stops_leader(row->plan.fault->survey))
+        before = EXPECT_SUCCESSOR;
+
+    survey_script_add(before, row->plan.times.for_us, out);
+    survey_script_add(repair, before[0] != '\0' ? 0 : row->plan.times.for_us, out);
 }
 
 void survey_script_of_row(const struct survey_row *row, struct scenario *out) {
@@ -60,7 +85,7 @@ void survey_script_of_row(const struct survey_row *row, struct scenario *out) {
     struct text script = text_local(SURVEY_SCRIPT_BYTES);
     add_fault(row, &script);
     add_repair(row, &script);
-    survey_script_add("end", watch_us, &script);
+    survey_script_add(row->plan.has_last_step ? LAST_STEP : "end", watch_us, &script);
 
     parse(script.data, out);
     out->is_built_in = true; /* so --set patience ends its waits */

@@ -170,7 +170,7 @@ static const char *reason_of(struct results *results, const struct campaign_run 
         return results_copy(results, verdict_reason(&run->result.verdict, NULL).data);
 
     return trial_of(run)->has_reached_last_step
-               ? "no other copy took over after a crash of the one that worked"
+               ? "no other node took over after a crash of the leader"
                : "the cluster did not recover in time";
 }
 

@@ -392,8 +392,8 @@ void condition_next(struct condition_watch *self) {
 
 static const struct condition_meter *meter_of(const struct state *state) {
     static const struct condition_meter empty;
-    const struct condition_meter *meter = subject_scenario_of(state->subject)->meter;
-    return meter != NULL ? meter : &empty;
+    const struct subject_scenario *part = subject_scenario_of(state->subject);
+    return part->meter != NULL ? part->meter(state) : &empty;
 }
 
 void condition_event(struct condition_watch *self, const struct state *state) {

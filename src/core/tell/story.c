@@ -602,10 +602,8 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
 static void pass_time(struct story *self, const struct state *state, int64_t now_us,
                       bool may_go_on) {
     const struct subject_tell *tell = subject_tell_of(state->subject);
-    if (tell->story_time != NULL) {
-        tell->story_time(self, state, now_us);
+    if (tell->story_time != NULL && tell->story_time(self, state, now_us))
         return;
-    }
 
     int64_t t_us = state->now_us;
     settle(self, state, t_us, may_go_on && t_us == now_us);

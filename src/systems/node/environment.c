@@ -79,25 +79,28 @@ static void add_filled_in(const char *list, struct node_set store, uint8_t entry
     }
 }
 
-/* Adds what a copy of a service and the application have in common.  `entry` may be NODE_NONE. */
+/* Adds the variables of a sandbox whose output is searched for work. */
+static void add_patterns(const struct system_setup *setup, struct text *out) {
+    const char *const patterns[] = { setup->works, setup->begins, setup->ends };
+    for (size_t i = 0; i < COUNT_OF(patterns); i++)
+        environment_add(out, member_pattern_variables[i], patterns[i]);
+
+    /* Its output is a terminal only so that it comes at once. */
+    environment_add(out, "TERM", "dumb");
+    environment_add(out, "NO_COLOR", "1");
+}
+
+/* Adds what a copy of a service and the application have in common. */
 static void add_of_copy(const struct trace_header *header, const struct system_config *config,
                         uint8_t entry, const char *shared, struct text *out) {
     const struct system_setup *setup = system_setup(header);
     const struct node_set store =
         set_minus(header_system_nodes(header), header->programs.kinds.declared[KIND_PROXY]);
-    const char *const patterns[] = { setup->works, setup->begins, setup->ends };
     environment_add(out, member_job_variables[JOB_START],
                     setup->has_app ? setup->app : header->programs.command);
-    for (size_t i = 0; i < COUNT_OF(patterns); i++)
-        environment_add(out, member_pattern_variables[i], patterns[i]);
+    add_patterns(setup, out);
 
     environment_add(out, MEMBER_USERS_VARIABLE, MEMBER_USERS_COPY);
-
-    /* Its output is a terminal only so that it comes at once. */
-    environment_add(out, "TERM", "dumb");
-    environment_add(out, "NO_COLOR", "1");
-    if (set_is_empty(store))
-        return;
 
     environment_add(out, MEMBER_ENTRY_VARIABLE, node_name(entry));
     environment_add(out, MEMBER_STORE_PORTS_VARIABLE, config->ports);
@@ -159,6 +162,9 @@ void environment_of_member(const struct trace_header *header, const struct syste
         add_of_copy(header, config, set_first(store), shared, out);
         return;
     }
+
+    if (set_is_empty(store) && programs_print_work(&header->programs))
+        add_patterns(setup, out);
 
     struct text own = text_local(sizeof config->options);
     scoped_options_add_of_node(config->options, node, &own);

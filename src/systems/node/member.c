@@ -14,7 +14,8 @@
  * A copy of the user's service has only the first job.  That starts on the request `begin`, and
  * again whenever it has ended.  Its output is read here (copy_output.h), and `waits` and `answered`
  * tell whether it waits for its store.  The user's application is run as such a copy, perhaps with
- * requests beside it (requests.h).
+ * requests beside it (requests.h).  The output of one's own system is read in the same way, if
+ * there are patterns for its work.
  */
 #include "systems/node/member.h"
 
@@ -104,8 +105,10 @@ struct member_process {
     struct supervisor_commands supervised;
     bool unlocks_folder[JOB_COUNT]; /* it may write in the current folder, unlike the rest */
 
+    bool reads_output; /* of JOB_START, through `output` */
+
     /* Only for a copy of a service. */
-    bool is_copy, is_app, has_store;
+    bool is_copy, is_app;
     int64_t begin_us; /* when its service is to be started; TIME_NEVER */
     struct copy_output output;
     struct unanswered unanswered;
@@ -196,8 +199,8 @@ static void start_job(struct member_process *self, enum member_job which) {
             if (self->has_supervisor && dup2(in[0], STDIN_FILENO) >= 0)
                 supervisor_main(self->supervised);
             in[0] = open("/dev/null", O_RDONLY | O_CLOEXEC);
-            out[1] = self->is_copy ? self->output.service_fd[0] : STDERR_FILENO;
-            errors[1] = self->is_copy ? self->output.service_fd[1] : STDERR_FILENO;
+            out[1] = self->reads_output ? self->output.service_fd[0] : STDERR_FILENO;
+            errors[1] = self->reads_output ? self->output.service_fd[1] : STDERR_FILENO;
         }
 
         (void)dup2(in[0], STDIN_FILENO);
@@ -476,9 +479,8 @@ static void report_unanswered(struct member_process *self) {
         report("answered", "");
 }
 
-/* Starts the service when that is due, and passes its output on.  Returns true if it may have more
- * output now. */
-static bool serve_copy(struct member_process *self) {
+/* Starts the service when that is due, and watches its requests. */
+static void serve_copy(struct member_process *self) {
     if (self->job[JOB_START].exited && !self->stopping)
         plan_restart(self);
     if (self->now_us >= self->begin_us && !self->frozen) {
@@ -486,11 +488,11 @@ static bool serve_copy(struct member_process *self) {
         start_job(self, JOB_START);
     }
 
-    if (!self->frozen)
-        requests_serve(&self->requests, self->now_us);
-    if (self->has_store && !self->frozen)
-        report_unanswered(self);
-    return copy_output_read(&self->output, self->now_us, self->frozen);
+    if (self->frozen)
+        return;
+
+    requests_serve(&self->requests, self->now_us);
+    report_unanswered(self);
 }
 
 /* Returns a variable that is meant only for us, or "", and keeps the jobs from inheriting it. */
@@ -500,29 +502,30 @@ static const char *take_variable(const char *name) {
     return value != NULL ? value : "";
 }
 
-/* Finds out whether this member is a copy of a service, and then prepares for that. */
+/* Finds out whether this member prints work, and is a copy of a service, and prepares for that. */
 static void prepare_copy(struct member_process *self, uint8_t node) {
     const char *patterns[PATTERN_KINDS];
     struct err_info info;
-    self->is_copy = self->is_app;
+    self->reads_output = self->is_app;
     for (int i = 0; i < PATTERN_KINDS; i++) {
         patterns[i] = take_variable(member_pattern_variables[i]);
-        self->is_copy |= patterns[i][0] != '\0';
+        self->reads_output |= patterns[i][0] != '\0';
     }
 
+    if (self->reads_output && copy_output_open(&self->output, patterns, report, &info) != ERR_NONE)
+        fail("", info.text);
+
+    const char *entry = take_variable(MEMBER_ENTRY_VARIABLE);
+    self->is_copy = entry[0] != '\0';
     if (!self->is_copy)
         return;
-    if (copy_output_open(&self->output, patterns, report, &info) != ERR_NONE)
-        fail("", info.text);
 
     self->begin_us = self->is_app ? 0 : TIME_NEVER;
     self->requests = (struct requests){ take_variable(MEMBER_REQUEST_VARIABLE), .report = report };
 
-    const char *entry = take_variable(MEMBER_ENTRY_VARIABLE);
-    self->has_store = entry[0] != '\0';
-    if (self->has_store && !sandbox_reach_store(node, (uint8_t)(entry[0] - 'A'),
-                                                take_variable(MEMBER_STORE_NAME_VARIABLE),
-                                                take_variable(MEMBER_STORE_PORTS_VARIABLE)))
+    if (!sandbox_reach_store(node, (uint8_t)(entry[0] - 'A'),
+                             take_variable(MEMBER_STORE_NAME_VARIABLE),
+                             take_variable(MEMBER_STORE_PORTS_VARIABLE)))
         report("warning cannot reach the store at localhost, only by its variables: ",
                strerror(errno));
 }
@@ -641,7 +644,7 @@ static _Noreturn void serve(struct member_process *self) {
     struct text line = text_local(200);
     for (int i = 0; i < COPY_STREAMS; i++)
         fds[WATCH_OUTPUT + i] =
-            (struct pollfd){ self->is_copy ? self->output.stream[i].out : -1, POLLIN, 0 };
+            (struct pollfd){ self->reads_output ? self->output.stream[i].out : -1, POLLIN, 0 };
     if (!self->is_copy && self->job[JOB_START].command != NULL)
         start_job(self, JOB_START);
 
@@ -666,10 +669,13 @@ static _Noreturn void serve(struct member_process *self) {
             }
         }
 
-        const bool has_output = self->is_copy && serve_copy(self);
+        if (self->is_copy)
+            serve_copy(self);
+        const bool has_output =
+            self->reads_output && copy_output_read(&self->output, self->now_us, self->frozen);
         /* Signal 0 only asks whether any process of the group is left. */
         if (service->exited && (!self->stopping || kill(-service->pid, 0) != 0)) {
-            if (self->is_copy)
+            if (self->reads_output)
                 copy_output_exit(&self->output, service->status, self->now_us, true);
             disk_report_calls(&self->disk, self->now_us);
             power_off(service->status);
@@ -692,7 +698,8 @@ static _Noreturn void serve(struct member_process *self) {
             fence_socket_serve(&self->fencing, report);
 
         /* States are passed on at most once in TICK_US. */
-        if (!self->frozen && !self->is_copy && self->now_us > self->unknown_us)
+        if (!self->frozen && self->job[JOB_STATE].command != NULL &&
+            self->now_us > self->unknown_us)
             set_state(self, ROLE_NAME_UNKNOWN);
         if (self->state[0] != '\0' && self->now_us >= self->state_us) {
             report("state ", self->state);

@@ -38,8 +38,9 @@ void startup_init(struct startup *self, struct host *host, struct actions *actio
     };
 
     /* While the copies of a service start, the leader of their store has time to prove itself. */
-    first_leader_init(&self->first_leader,
-                      service != NULL ? 0 : header->elect.timers.vote_timeout_us);
+    first_leader_init(&self->first_leader, programs_are_service(&header->programs)
+                                               ? 0
+                                               : header->elect.timers.vote_timeout_us);
 }
 
 bool startup_take_line(struct startup *self, uint8_t id, const char *line) {
@@ -66,8 +67,20 @@ void startup_drop_limit(struct startup *self) {
     self->limit_us = TIME_NEVER;
 }
 
+static bool has_store(const struct startup *self) {
+    return programs_are_service(&self->host->header.programs);
+}
+
+static bool has_roles_by_work(const struct startup *self) {
+    return system_setup(&self->host->header)->has_roles_by_work;
+}
+
 /* Has the cluster a leader that has lasted, and has every running member a role? */
 static bool has_formed(const struct startup *self) {
+    /* Nodes that keep working side by side are for the judges. */
+    if (has_roles_by_work(self) && service_election_is_overdue(self->service))
+        return true;
+
     return set_is_empty(query_without_role(self->host)) &&
            first_leader_has_lasted(&self->first_leader, self->host->sim.ring.now_us);
 }
@@ -155,8 +168,11 @@ static void describe_with_log(const struct startup *self, struct text *out) {
 
 /* Is it the system's nodes that are waited for, rather than the copies of a service? */
 static bool awaits_system(const struct startup *self) {
+    if (has_store(self))
+        return !self->service->copy[0].is_wanted;
+
     return self->service == NULL ||
-           (!set_is_empty(self->service->store) && !self->service->copy[0].is_wanted);
+           (self->service->is_held && (!has_roles_by_work(self) || has_formed(self)));
 }
 
 void startup_describe(const struct startup *self, bool has_begun, struct text *out) {
@@ -165,7 +181,7 @@ void startup_describe(const struct startup *self, bool has_begun, struct text *o
         return;
     }
 
-    text_add(out, self->service != NULL ? "in the store, " : "");
+    text_add(out, has_store(self) ? "in the store, " : "");
     (void)describe_system(self, has_begun, out);
 }
 
@@ -261,15 +277,27 @@ static enum err check_ready(struct startup *self, struct err_info *info) {
     return ERR_NONE;
 }
 
+static enum err tick_work(struct startup *self, struct err_info *info) {
+    self->service->is_disturbed = self->limit_us == TIME_NEVER;
+    const enum err err = service_tick(self->service, info);
+    self->is_ready = self->service->is_ready;
+    return err;
+}
+
+/* One's own system that prints its work has to start both as a system and as a service does. */
+static enum err tick_own_system(struct startup *self, struct err_info *info) {
+    startup_follow_leader(self);
+    self->service->is_held = !self->is_ready && !system_has_started(self);
+
+    const enum err err = awaits_system(self) ? check_ready(self, info) : ERR_NONE;
+    return err == ERR_NONE ? tick_work(self, info) : err;
+}
+
 /* Holds the store of a service to the limit, and then lets the service do what is due. */
 static enum err tick_service(struct startup *self, struct err_info *info) {
     startup_follow_leader(self);
-    if (!awaits_system(self) || system_has_started(self)) {
-        self->service->is_disturbed = self->limit_us == TIME_NEVER;
-        const enum err err = service_tick(self->service, info);
-        self->is_ready = self->service->is_ready;
-        return err;
-    }
+    if (!awaits_system(self) || system_has_started(self))
+        return tick_work(self, info);
 
     if (self->host->sim.ring.now_us < self->limit_us)
         return ERR_NONE;
@@ -283,7 +311,7 @@ static enum err tick_service(struct startup *self, struct err_info *info) {
 
 enum err startup_tick(struct startup *self, struct err_info *info) {
     if (self->service != NULL)
-        return tick_service(self, info);
+        return has_store(self) ? tick_service(self, info) : tick_own_system(self, info);
 
     return self->is_ready ? ERR_NONE : check_ready(self, info);
 }

@@ -38,6 +38,7 @@
 #define ALONE_US (8 * US_PER_S)     /* the first copy may need the others, or be slow to start */
 #define NO_MATCH_US (30 * US_PER_S) /* without --set patience, no line is waited for any longer */
 #define REPEATS_US (3 * US_PER_S)   /* so long a service prints the same, and is surely at work */
+#define ELECTION_US (15 * US_PER_S) /* from the first work on, several nodes may lead so long */
 enum { REPEATS_LEAST = 8, EXITS_MOST = 3 };
 /* So many changes of the worker are no accident of the start, and so many lines show a holder. */
 enum { CHANGES_MOST = 3, HOLDER_LINES = 3 };
@@ -56,6 +57,10 @@ static void send_line(struct service *self, uint8_t node, const char *line) {
 
 static bool has_worked(const struct service *self) {
     return self->work.lock_count > 0;
+}
+
+static const char *noun(const struct service *self) {
+    return self->work.is_election ? "program" : "service";
 }
 
 void service_init(struct service *self, struct host *host) {
@@ -79,7 +84,7 @@ static void begin_copy(struct service *self, uint8_t node) {
     struct service_copy *copy = &self->copy[node];
     copy->begun_us = ring_of(self)->now_us;
     copy->first_begun_us = time_min(copy->first_begun_us, copy->begun_us);
-    if (node != 0 || has_worked(self))
+    if ((node != 0 && !self->work.is_election) || has_worked(self))
         send_line(self, node, "quiet");
     send_line(self, node, "begin");
 }
@@ -147,16 +152,19 @@ static const char *role_by_work(const struct service *self, uint8_t node) {
 
     if (has_worked(self) && set_has(work_workers(&self->work, 0, known_us), node))
         return "leader";
-    if (set_has(work_all_workers(&self->work, known_us), node))
+    if (set_has(work_all_workers(&self->work, known_us), node) && !self->work.is_election)
         return ROLE_NAME_WORKING;
     if (now_us >= competes_us(self, copy->begun_us) ||
         self->work.copy[node].worked_us >= copy->begun_us)
-        return ROLE_NAME_STANDBY;
+        return self->work.is_election ? "follower" : ROLE_NAME_STANDBY;
     return copy->exited_us != TIME_PAST ? ROLE_NAME_RESTARTING : ROLE_NAME_STARTING;
 }
 
 /* Those that stop leading come first, or a handover would show two leaders for an instant. */
 static void update_roles(struct service *self) {
+    if (self->work.is_election && !system_setup(&self->host->header)->has_roles_by_work)
+        return;
+
     const bool is_any_at_work = !set_is_empty(work_all_workers(&self->work, ring_of(self)->now_us));
     for (int leaders = 0; leaders < 2; leaders++) {
         for (uint8_t i = 0; i < NODES_MAX; i++) {
@@ -292,8 +300,10 @@ static void note_line(struct service *self, const struct event *event) {
         text_copy(copy->last_words, sizeof copy->last_words, event->own_text);
     } else if (self->start_takes_us == 0 && own->work_kind != WORK_ENDS) {
         self->start_takes_us = time_max(time_minus(own->printed_us, copy->begun_us), 1);
-        if (ring_of(self)->node[0].alive)
-            send_line(self, 0, "quiet");
+        for (uint8_t i = 0; i < NODES_MAX; i++) {
+            if (set_has(self->copies, i) && ring_of(self)->node[i].alive)
+                send_line(self, i, "quiet");
+        }
     }
 }
 
@@ -352,7 +362,8 @@ bool service_emit_line(struct service *self) {
     if (system_event_kind(&event) == SYSTEM_EVENT_WORK && own->work_kind != WORK_ENDS)
         check_groups(self, &event);
 
-    count_turns(self, &event);
+    if (!self->work.is_election)
+        count_turns(self, &event);
     ring_emit(ring, &event);
     work_event(&self->work, &event);
     note_line(self, &event);
@@ -364,7 +375,7 @@ bool service_emit_line(struct service *self) {
 
 static void start_copies(struct service *self) {
     const bool is_all =
-        set_is_empty(self->store) || has_worked(self) ||
+        self->work.is_election || has_worked(self) ||
         ring_of(self)->now_us >= time_plus(self->copy[0].first_begun_us, ALONE_US) ||
         !ring_of(self)->node[0].alive;
 
@@ -407,20 +418,27 @@ static enum work_kind first_pattern(const struct service *self) {
     return self->work.is_belief ? WORK_BEGINS : WORK_PIECE;
 }
 
+bool service_election_is_overdue(const struct service *self) {
+    return has_worked(self) && ring_of(self)->now_us >= self->work.lock[0].first_us + ELECTION_US;
+}
+
 void service_describe_start(const struct service *self, struct text *out) {
     if (!has_worked(self))
-        text_addf(out, "no line of the service has matched %s",
+        text_addf(out, "no line of the %s has matched %s", noun(self),
                   patterns_option(first_pattern(self)));
     else if (!set_is_empty(starting_copies(self)))
-        text_addf(out, "the other copies get the time to start that the first has needed");
+        text_addf(out, "the others get the time to start that the first has needed");
     else if (!set_is_empty(all_at_work(self, 1)))
         text_addf(out, "%s have worked, and none is seen to hold the lock",
                   short_names(all_at_work(self, 1)).data);
+    else if (work_rhythm_is_known(&self->work, ring_of(self)->now_us))
+        text_add(out, "one node must work alone for a while");
     else
-        text_add(
-            out,
-            "too few lines have come to know how often the service works (give --set idle=DUR, "
-            "or --begins and --ends for a silent job)");
+        text_addf(out,
+                  "too few lines have come to know how often the %s works. A line that is printed "
+                  "only once, when a node begins to lead or to work, needs --begins and --ends in "
+                  "place of --works; a rare one needs --set idle=DUR",
+                  noun(self));
 }
 
 /* Is it pointless to wait for the first line of work any longer? */
@@ -432,7 +450,8 @@ static bool will_not_match(const struct service *self) {
         return waited_us >= given_us;
 
     return waited_us >= NO_MATCH_US || self->work.copy[0].exits >= EXITS_MOST ||
-           (self->repeats >= REPEATS_LEAST && now_us - self->repeats_from_us >= REPEATS_US);
+           (!self->work.is_election && self->repeats >= REPEATS_LEAST &&
+            now_us - self->repeats_from_us >= REPEATS_US);
 }
 
 static enum err refuse_pattern(const struct service *self, struct err_info *info) {
@@ -448,8 +467,8 @@ static enum err refuse_pattern(const struct service *self, struct err_info *info
             "the service keeps printing one kind of line (--set patience waits longer), and no "
             "line has matched");
     else
-        text_addf(&text, "in %s (--set patience) no line of the service has matched",
-                  short_seconds(waited_us).data);
+        text_addf(&text, "in %s (--set patience) no line of the %s has matched",
+                  short_seconds(waited_us).data, noun(self));
 
     text_addf(&text, " %s `%.50s`", patterns_option(first_pattern(self)),
               self->work.is_belief ? programs_setup(programs)->begins
@@ -462,7 +481,9 @@ static enum err refuse_pattern(const struct service *self, struct err_info *info
             text_addf(&text, "\n    %s", self->said[i]);
     }
 
-    text_add(&text, is_refused ? "\nDoes it look for this --store, at the usual port?" : "");
+    text_add(&text, is_refused && !self->work.is_election
+                        ? "\nDoes it look for this --store, at the usual port?"
+                        : "");
     return ERR_USAGE;
 }
 
@@ -485,7 +506,7 @@ static enum err check_start(const struct service *self, struct err_info *info) {
         return ERR_NONE;
 
     struct text text = text_in(info->text, sizeof info->text);
-    text_addf(&text, "the service has not started within %s (--set patience): ",
+    text_addf(&text, "the %s has not started within %s (--set patience): ", noun(self),
               short_seconds(limit_us).data);
     service_describe_start(self, &text);
     return ERR_USAGE;
@@ -517,7 +538,7 @@ enum err service_tick(struct service *self, struct err_info *info) {
     if (self->is_ready)
         return ERR_NONE;
 
-    self->is_ready = work_rhythm_is_known(&self->work, ring->now_us) &&
+    self->is_ready = !self->is_held && work_rhythm_is_known(&self->work, ring->now_us) &&
                      set_is_empty(starting_copies(self)) &&
                      (self->is_disturbed || set_is_empty(all_at_work(self, 1)));
     if (!self->is_ready)

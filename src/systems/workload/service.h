@@ -1,4 +1,4 @@
-/* The part of a running cluster that only a service has.
+/* The part of a running cluster that only a service has, or one's own system that prints its work.
  *
  * It starts the copies once their store serves, puts the lines that they report into the order of
  * their printing, makes events of them, and gives each copy the role that its work shows.  All
@@ -37,7 +37,8 @@ struct service {
     struct service_copy copy[NODES_MAX];
     int64_t start_takes_us; /* from the start of the first copy to its work; 0: not known yet */
     bool is_ready;
-    bool is_disturbed;           /* set by the owner: after a fault, a slow start is no error */
+    bool is_held;      /* set by the owner: one's own system has not started in other respects */
+    bool is_disturbed; /* set by the owner: after a fault, a slow start is no error */
     struct err_info wrong_group; /* what a group should not have matched, or "" */
 
     /* Until it is ready: how often another copy has worked under each lock without a sign that the
@@ -82,5 +83,7 @@ bool service_emit_line(struct service *self);
 /* Once the store has started: does what is due ten times a second, and emits READY when the service
  * has started.  ERR_USAGE: it cannot be judged, as when no line matches; *info then says why. */
 enum err service_tick(struct service *self, struct err_info *info);
+/* Have the nodes of one's own system had the time to settle on one that works? */
+bool service_election_is_overdue(const struct service *self);
 /* Adds why the service has not started yet. */
 void service_describe_start(const struct service *self, struct text *out);

@@ -10,8 +10,6 @@
 enum survey_scope {
     FOR_SYSTEM,
     FOR_SERVICE,
-    FOR_NO_STORE, /* a service with --store none */
-    FOR_STORE,    /* a service that has a store */
     FOR_REPLICAS, /* a service whose store has several nodes */
 };
 

@@ -7,6 +7,7 @@
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 #include "systems/subject/session/systems.h"
+#include "systems/subject/trace/setup.h"
 
 /* The defaults of -n and --set failover.  A service's lease is not known. */
 #define SERVICE_COPIES SYSTEM_NODES
@@ -16,6 +17,8 @@ struct system_file;
 
 /* Checks that a service has its command, its store and its patterns.  ERR_USAGE. */
 enum err stores_check_options(struct settings *settings, struct err_info *info);
+/* Checks only --works, --begins and --ends, which one's own system can have, too. */
+enum err stores_check_patterns(struct system_setup *setup, struct err_info *info);
 
 /* Finds the file that --store names.  For `none`, its head is empty.  ERR_USAGE. */
 enum err stores_find(const char *command, struct system_file *out, struct err_info *info);

@@ -68,15 +68,17 @@ struct system_setup {
     int64_t app_patience_us; /* --set patience, which a trace otherwise lacks; or 0 */
     char app[PROGRAM_BYTES], request[PROGRAM_BYTES];
 
-    /* Only for a service (assets/manual/locks.md), whose store `system` and `title` describe. */
+    /* For nodes that print their work: one's own system, or a service (assets/manual/locks.md),
+     * whose store `system` and `title` describe. */
     char works[PATTERN_BYTES], begins[PATTERN_BYTES], ends[PATTERN_BYTES]; /* PCRE2, or "" */
     struct pattern_groups groups;
     int64_t idle_us;     /* --set idle; 0: it is learnt from the service's rhythm */
     uint8_t store_nodes; /* the last so many nodes are the store's, the others are the copies */
     bool store_has_many_leaders;
+    bool has_roles_by_work; /* one's own system without --state: a node leads while it works */
 
     /* Not in the trace; "" and 0 mean the system's own. */
-    char store[PROGRAM_BYTES]; /* a service's: a name or a file with its options, or "none" */
+    char store[PROGRAM_BYTES]; /* a service's: a name or a file with its options */
     char state[PROGRAM_BYTES], client[PROGRAM_BYTES]; /* for a shell */
     bool tells_settings;                              /* its file has the verb `settings` */
     char outside_client[4], lookup[4];                /* "yes" or "no" */
@@ -93,8 +95,16 @@ OWN_FITS(struct system_setup, struct programs);
 #define programs_setup(programs) OWN_DATA(struct system_setup, programs)
 #define system_setup(holder) programs_setup(&(holder)->programs)
 
-/* Do the settings ask for a service, which is judged by the lines that it prints? */
+/* Do the settings ask for a service, whose copies take a lock in a store? */
 bool programs_are_service(const struct programs *programs);
+/* Are nodes judged by the lines that they print?  With --app, a pattern is the application's. */
+bool programs_print_work(const struct programs *programs);
+/* Is it the user's own system, which has no file that describes it? */
+bool header_is_own_system(const struct trace_header *header);
+/* Do `survey` and `test` end with a crash of the leader, after which another node must take over?
+ * They do where no client shows whether the other nodes are still of any use. */
+bool header_has_last_step(const struct trace_header *header);
+
 /* The nodes of a service's store; none for a real system. */
 struct node_set header_store(const struct trace_header *header);
 

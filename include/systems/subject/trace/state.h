@@ -30,7 +30,7 @@ struct system_node_state {
 
 struct system_state {
     /* From the header; see setup.h. */
-    bool has_clients, is_store;
+    bool has_clients, is_store, has_work, has_roles_by_work;
     struct node_set nodes, with_client;
     char leading_role[EVENT_WORD_BYTES];
 
@@ -44,10 +44,13 @@ struct system_state {
     struct server_settings settings;
     struct last_call last_call;
     struct app app;
-    struct work work; /* only of a service */
+    struct work work; /* with has_work */
 };
 OWN_FITS(struct system_state, struct state);
 #define system_state(state) OWN_DATA(struct system_state, state)
+
+/* Are downtime and split brain measured by the work?  A system's own clients know better. */
+bool state_goes_by_work(const struct state *state);
 
 /* The nodes in which an action runs. */
 struct node_set state_acting(const struct state *state);

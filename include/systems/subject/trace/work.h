@@ -28,10 +28,21 @@ enum { WORK_LOCKS_MAX = 8 };
 #define ROLE_NAME_WORKING "working" /* under other locks only */
 #define ROLE_NAME_RESTARTING "restarting"
 
+/* How two workers stood when they began to overlap.  All but the first are for an election. */
+enum overlap_kind {
+    OVERLAP_OF_LOCK,
+    OVERLAP_FROM_START,      /* the first election has not ended it */
+    OVERLAP_NEW_IN_MINORITY, /* the one that began later reached no majority */
+    OVERLAP_OLD_IN_MINORITY,
+    OVERLAP_TWO_MAJORITIES, /* each reached a majority, but not the other */
+    OVERLAP_LINKED,         /* they reached each other, too */
+};
+
 /* A time in which several copies worked under one lock. */
 struct work_overlap {
     uint32_t number; /* from 1 in each run; 0: there was none */
     uint8_t lock;
+    uint8_t kind;                   /* enum overlap_kind */
     uint8_t old_holder, new_holder; /* who had worked first, and who took over from it */
     struct node_set nodes;          /* these two, and any that joined them */
     bool after_pause; /* the old holder was paused at work, and this is its first work since */
@@ -83,6 +94,8 @@ struct work_copy {
 };
 
 struct work {
+    bool is_election;      /* the workers are the nodes of one's own system, and have no store */
+    bool has_relearnt;     /* the rhythm, after their first election */
     bool is_belief;        /* --begins and --ends, not --works */
     int64_t given_idle_us; /* --set idle; 0: it is learnt */
     int64_t ready_us;      /* TIME_NEVER until the run is ready */

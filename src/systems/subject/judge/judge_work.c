@@ -1,4 +1,4 @@
-/* Judges S2 (single leader) of a service: two copies work at once for at most --overlap. */
+/* Judges S2 (single leader) by the work: two nodes work at once for at most --overlap. */
 #include "systems/subject/judge/judge_work.h"
 
 #include "core/base/node.h"
@@ -48,8 +48,7 @@ static void judge_overlap(struct monitor *monitor, const struct work_overlap *ov
     system_monitor(monitor)->reported_overlap[overlap->lock] = overlap->number;
 }
 
-/* Reports, once, each overlap that is too long by now_us. */
-static void check_work(struct monitor *monitor, int64_t now_us) {
+void judge_work_overlaps(struct monitor *monitor, int64_t now_us) {
     const struct work *work = &system_state(&monitor->state)->work;
     /* An overlap during the start counts, once it is clear that the service can be judged. */
     if (work->ready_us == TIME_NEVER || work->overlap_count == 0)
@@ -66,9 +65,9 @@ static void check_work(struct monitor *monitor, int64_t now_us) {
     }
 }
 
-/* The roles only lag behind the work, so they may overlap for any time. */
-static void begin(struct monitor *monitor) {
-    monitor->programs.overlap_us = TIME_NEVER;
+void judge_work_begin(struct monitor *monitor) {
+    if (programs_print_work(&monitor->header.programs))
+        monitor->programs.overlap_us = TIME_NEVER;
 }
 
 /* That no copy works while the store is away is not the service's fault. */
@@ -83,20 +82,20 @@ static void after(struct monitor *monitor, const struct event *event) {
     excuse_downtime(monitor, event->t_us);
     judge_programs_event(monitor, event);
     if (!monitor_is_comment(event))
-        check_work(monitor, event->t_us);
+        judge_work_overlaps(monitor, event->t_us);
 }
 
-static void check_deadlines(struct monitor *monitor, int64_t now_us) {
+void judge_work_time(struct monitor *monitor, int64_t now_us) {
     const struct state *state = &monitor->state;
     judge_programs_time(monitor, now_us);
-    check_work(monitor, now_us);
+    judge_work_overlaps(monitor, now_us);
 
     /* An outage has lasted for a while when it shows, so O1 (downtime limit) may be due at once. */
-    if (monitor->header.max_downtime_us != 0 && state_is_ready(state))
+    if (monitor->header.max_downtime_us != 0 && state_goes_by_work(state) && state_is_ready(state))
         (void)violations_is_overdue(&monitor->found, state_availability(state, now_us).until_us);
 }
 
-static struct timed_failure span(const struct monitor *monitor, const struct event *violation) {
+struct timed_failure judge_work_span(const struct monitor *monitor, const struct event *violation) {
     if (violation->property != PROPERTY_S2)
         return judge_programs_span(monitor, violation);
     if (limit_us(monitor) == OVERLAP_ANY_US)
@@ -107,8 +106,7 @@ static struct timed_failure span(const struct monitor *monitor, const struct eve
 
 /* ---- at the end of a run ---- */
 
-/* The run also goes on to decide an overlap that had begun by asked_us. */
-static int64_t service_open_us(const struct monitor *monitor, int64_t asked_us) {
+int64_t judge_work_open_us(const struct monitor *monitor, int64_t asked_us) {
     const struct work *work = &system_state(&monitor->state)->work;
     int64_t open_us =
         time_max(judge_programs_open_us(monitor, asked_us), judge_reading_due_us(monitor));
@@ -153,12 +151,12 @@ static bool describe_breach(enum property property, const struct summary *summar
 }
 
 const struct subject_judge service_judge = {
-    .begin = begin,
+    .begin = judge_work_begin,
     .before = system_judge_before,
     .after = after,
-    .time = check_deadlines,
-    .span = span,
-    .open_us = service_open_us,
+    .time = judge_work_time,
+    .span = judge_work_span,
+    .open_us = judge_work_open_us,
     .unjudged = unjudged,
     .hint = system_judge_hint,
     .describe_breach = describe_breach,

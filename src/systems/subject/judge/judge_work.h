@@ -1,6 +1,25 @@
 /* Judges a service: like a program, and by its work. */
 #pragma once
 
-struct subject_judge;
+#include <stdint.h>
+
+#include "core/judge/judge_busy.h"
+#include "core/judge/monitor.h"
+#include "core/judge/subject_judge.h"
+#include "core/trace/event.h"
 
 extern const struct subject_judge service_judge;
+
+/* ---- parts of it for a real system; without lines of work they go by the roles alone ---- */
+
+/* Where work is seen, --overlap limits that, and no longer the claims to lead. */
+void judge_work_begin(struct monitor *monitor);
+/* Reports, once, each overlap that is too long by now_us. */
+void judge_work_overlaps(struct monitor *monitor, int64_t now_us);
+/* Checks the deadlines of the roles and of the work. */
+void judge_work_time(struct monitor *monitor, int64_t now_us);
+/* The run goes on for the roles, for reading back, and for an overlap that had begun by asked_us.
+ */
+int64_t judge_work_open_us(const struct monitor *monitor, int64_t asked_us);
+/* Only for a run that has lines of work. */
+struct timed_failure judge_work_span(const struct monitor *monitor, const struct event *violation);

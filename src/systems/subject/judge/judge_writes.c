@@ -19,6 +19,7 @@
 #include "core/trace/state.h"
 #include "core/trace/summary.h"
 #include "systems/subject/judge/judge_app.h"
+#include "systems/subject/judge/judge_work.h"
 #include "systems/subject/judge/judges.h"
 #include "systems/subject/judge/properties.h"
 #include "systems/subject/trace/events.h"
@@ -32,7 +33,8 @@
 
 /* Is a split brain told by the writes?  With --overlap, two claims to lead are enough. */
 static bool goes_by_writers(const struct monitor *monitor) {
-    return system_state(&monitor->state)->has_clients && monitor->header.programs.overlap_us == 0;
+    const struct system_state *own = system_state(&monitor->state);
+    return own->has_clients && (own->has_work || monitor->header.programs.overlap_us == 0);
 }
 
 static struct write_cost cost_so_far(const struct monitor *monitor) {
@@ -52,6 +54,8 @@ static void judge_writers(struct monitor *monitor) {
 
 static void after(struct monitor *monitor, const struct event *event) {
     judge_programs_event(monitor, event);
+    if (!monitor_is_comment(event))
+        judge_work_overlaps(monitor, event->t_us);
     if (system_event_kind(event) == SYSTEM_EVENT_ACKNOWLEDGED && goes_by_writers(monitor))
         judge_writers(monitor);
 }
@@ -118,6 +122,8 @@ static struct timed_failure span(const struct monitor *monitor, const struct eve
         return judge_app_span(monitor);
     if (violation->property == PROPERTY_R1)
         return span_of_stale_reads(monitor);
+    if (system_state(&monitor->state)->work.overlap_count > 0)
+        return judge_work_span(monitor, violation);
     if (violation->property != PROPERTY_S2 || !goes_by_writers(monitor))
         return judge_programs_span(monitor, violation);
 
@@ -158,8 +164,7 @@ int64_t judge_reading_due_us(const struct monitor *monitor) {
 }
 
 static int64_t open_us(const struct monitor *monitor, int64_t asked_us) {
-    return time_max(judge_programs_open_us(monitor, asked_us),
-                    time_max(judge_reading_due_us(monitor), judge_app_open_us(monitor, asked_us)));
+    return time_max(judge_work_open_us(monitor, asked_us), judge_app_open_us(monitor, asked_us));
 }
 
 static const struct own_reason no_client = {
@@ -240,9 +245,10 @@ static bool describe_breach(enum property property, const struct summary *summar
 }
 
 const struct subject_judge system_judge = {
+    .begin = judge_work_begin,
     .before = system_judge_before,
     .after = after,
-    .time = judge_programs_time,
+    .time = judge_work_time,
     .span = span,
     .open_us = open_us,
     .unjudged = unjudged,

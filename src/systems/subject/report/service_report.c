@@ -41,8 +41,7 @@ static void describe_service(const struct trace_header *header, struct text *out
     text_addf(out, "This test ran %d cop%s of the service %s (%s) on one machine, in real time.",
               set_count(copies), set_count(copies) == 1 ? "y" : "ies", header->programs.command,
               short_names(copies).data);
-    if (!set_is_empty(store))
-        text_addf(out, " The store of their lock ran on %s.", short_names(store).data);
+    text_addf(out, " The store of their lock ran on %s.", short_names(store).data);
 }
 
 static void define_numbers(const char *definition[]) {
@@ -104,9 +103,8 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
     const struct system_setup *setup = system_setup(header);
     struct text about = text_in(phrases->about, sizeof phrases->about);
     describe_service(header, &about);
-    if (setup->system[0] != '\0')
-        text_format(phrases->name, sizeof phrases->name, "%s with its lock in %s, %s",
-                    header->programs.command, setup->system, setup_timeouts_words(setup));
+    text_format(phrases->name, sizeof phrases->name, "%s with its lock in %s, %s",
+                header->programs.command, setup->system, setup_timeouts_words(setup));
 
     sandbox_rephrase(phrases);
     define_numbers(phrases->definition);
@@ -221,18 +219,10 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
     work_describe_measure(work, remarks);
 }
 
-/* Writes how the service was judged, what each of its locks has cost, and its worst overlap. */
-static void write_result(const struct ended_run *run, struct writer *out) {
-    sandbox_write_setup(run->header, out);
-    configuration_write(run, out);
-
-    const struct work *work = work_of(run);
-    const struct work_overlap worst = work_cost(work, run->end_us).worst;
-    writer_begin(out, "work", '{');
-    writer_put(out, "measured", work->is_belief ? "belief" : "work");
+static void write_locks(const struct work *work, int64_t end_us, struct writer *out) {
     writer_begin(out, "locks", '[');
     for (uint8_t i = 0; i < work->lock_count; i++) {
-        const struct work_cost cost = work_cost_of_lock(work, i, run->end_us);
+        const struct work_cost cost = work_cost_of_lock(work, i, end_us);
         writer_begin(out, NULL, '{');
         writer_put(out, "name", work->lock[i].name);
         writer_put(out, "idle_us", work_idle_us(work, i));
@@ -242,6 +232,19 @@ static void write_result(const struct ended_run *run, struct writer *out) {
     }
 
     writer_end(out);
+}
+
+void service_report_write_work(const struct ended_run *run, struct writer *out) {
+
+    const struct work *work = work_of(run);
+    const struct work_overlap worst = work_cost(work, run->end_us).worst;
+    writer_begin(out, "work", '{');
+    writer_put(out, "measured", work->is_belief ? "belief" : "work");
+    if (work->is_election && work->lock_count <= 1)
+        writer_put(out, "idle_us", work_idle_us(work, 0));
+    else
+        write_locks(work, run->end_us, out);
+
     writer_put(out, "overlaps", (int64_t)work->overlap_count);
     if (worst.number > 0) {
         struct text words = text_local(400);
@@ -255,6 +258,12 @@ static void write_result(const struct ended_run *run, struct writer *out) {
     }
 
     writer_end(out);
+}
+
+static void write_result(const struct ended_run *run, struct writer *out) {
+    sandbox_write_setup(run->header, out);
+    configuration_write(run, out);
+    service_report_write_work(run, out);
 }
 
 const struct subject_report service_report = {

@@ -1,6 +1,10 @@
 /* What reports and results show of a service and its store. */
 #pragma once
 
-#include "core/trace/subject.h"
+#include "report/subject_report.h"
+#include "runtime/io/writer.h"
 
 extern const struct subject_report service_report;
+
+/* Writes the member `work`: how it was judged, what each lock has cost, and the worst overlap. */
+void service_report_write_work(const struct ended_run *run, struct writer *out);

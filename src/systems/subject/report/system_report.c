@@ -6,6 +6,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -24,18 +25,24 @@
 #include "systems/subject/judge/properties.h"
 #include "systems/subject/report/app_report.h"
 #include "systems/subject/report/sandbox_report.h"
+#include "systems/subject/report/service_report.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/trace/client_summary.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/report/configuration_report.h"
+#include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 
 #define POLL_US (200 * US_PER_MS) /* between two questions for the role of a node */
 #define ROLES_ARE_LATE                                                                             \
     "Each node was asked for its role five times a second. A change of role is therefore seen up " \
     "to 0.2 s late"
+
+#define ROLES_BY_WORK                                                                              \
+    "A node counted as the leader while its lines showed that it worked. The times are only as "   \
+    "exact as these lines."
 
 /* ---- phrases ---- */
 
@@ -118,6 +125,26 @@ static void explain_settings(const struct system_setup *setup, const char *meani
                                    "it any options that the tester gave.";
 }
 
+/* For one's own system whose nodes print their work. */
+static void rephrase_for_work(const struct system_setup *setup, struct report_phrases *phrases) {
+    const char **meaning = phrases->setting;
+    meaning[SETTING_WORKS] = "A node worked as the leader while it printed such lines.";
+    meaning[SETTING_BEGINS] = "With such a line, a node began to work as the leader.";
+    meaning[SETTING_ENDS] = "With such a line, a node ended its work.";
+    meaning[SETTING_IDLE] = "A node without a line of work for this long had stopped working.";
+    meaning[SETTING_OVERLAP] = "The test fails if two nodes work at once for longer than this.";
+    phrases->check[PROPERTY_S2] = "two nodes do not work at once for longer than --overlap";
+
+    if (setup->has_roles_by_work)
+        phrases->precision = ROLES_BY_WORK;
+    if (setup->has_clients)
+        return;
+
+    phrases->definition[SUMMARY_DOWNTIME] = "The total time in which no node worked.";
+    phrases->definition[SUMMARY_SPLIT_BRAIN] = "The total time in which two nodes worked.";
+    phrases->harmless_claims = "Only one of them worked, so that does not count as a split brain.";
+}
+
 static void rephrase(const struct trace_header *header, struct report_phrases *phrases) {
     const struct system_setup *setup = system_setup(header);
     struct text name = text_in(phrases->name, sizeof phrases->name);
@@ -131,11 +158,16 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
     sandbox_rephrase(phrases);
     define_numbers(header, phrases);
     explain_settings(setup, phrases->setting);
+    if (programs_print_work(&header->programs))
+        rephrase_for_work(setup, phrases);
 
     phrases->prerequisites =
         "The system must be installed; for those that come with ringleader, `ringleader list "
         "systems` says how. The test needs user namespaces, not root.";
-    if (setup->system[0] == '\0' && setup->state[0] == '\0')
+    const bool lacks_command = setup->has_roles_by_work
+                                   ? setup->has_clients && setup->client[0] == '\0'
+                                   : setup->state[0] == '\0';
+    if (header_is_own_system(header) && lacks_command)
         phrases->unrepeatable =
             "A trace does not have the --state and --client commands of this service.";
     if (setup->has_app && setup->app[0] == '\0')
@@ -195,10 +227,13 @@ static void add_notes(struct document *document, const struct summary *summary,
     if (summary->counts_writes)
         add_clients(document, summary);
     sections_add_claims(document, summary, header);
-    document_add(document, BLOCK_REMARK, ROLES_ARE_LATE "%s.",
-                 is_failover_seen_late(summary)
-                     ? ", which can make the failover longer than the downtime"
-                     : "");
+    if (system_setup(header)->has_roles_by_work)
+        document_add(document, BLOCK_REMARK, ROLES_BY_WORK);
+    else
+        document_add(document, BLOCK_REMARK, ROLES_ARE_LATE "%s.",
+                     is_failover_seen_late(summary)
+                         ? ", which can make the failover longer than the downtime"
+                         : "");
 }
 
 static void add_settings(struct document *document, const struct run_record *record) {
@@ -267,6 +302,10 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
     if (run->summary->counts_writes)
         describe_clients(run->summary, details != NULL, remarks);
 
+    const struct system_state *state = run->own_state;
+    if (state->has_work)
+        work_describe_measure(&state->work, remarks);
+
     if (details != NULL && writes->acknowledged > 0) {
         text_add(details, "writes: ");
         writes_describe(writes, details);
@@ -276,6 +315,32 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
 static void explain(const struct ended_run *run, struct text *out) {
     const struct system_state *state = run->own_state;
     app_report_describe(&state->app, run->header, run->violated == PROPERTY_A1, out);
+
+    const struct work_overlap worst = work_cost(&state->work, run->end_us).worst;
+    if (worst.number > 0 && state->work.ready_us != TIME_NEVER) {
+        work_describe_overlap(&state->work, &worst, out);
+        text_add(out, run->exit == EXIT_HOLDS ? ", which --overlap allows\n" : "\n");
+    }
+}
+
+static const char *remedy_for_overlap(const struct work_overlap *overlap) {
+    static const char *const of_kind[] = {
+        [OVERLAP_OF_LOCK] = "",
+        [OVERLAP_FROM_START] = "see that the nodes find each other ($PEERS, --names), and that "
+                               "only the leader prints such lines",
+        [OVERLAP_NEW_IN_MINORITY] = "let a node work only while it hears a majority",
+        [OVERLAP_OLD_IN_MINORITY] = "let a node work only while it hears a majority answer it, and "
+                                    "stop before the others elect a new leader",
+        [OVERLAP_TWO_MAJORITIES] =
+            "let a leader need the votes of a majority, and each node vote for only one at a time",
+        [OVERLAP_LINKED] = "",
+    };
+
+    if (!overlap->after_pause)
+        return of_kind[overlap->kind];
+    return overlap->length_us > 0 ? "let a leader check by the clock, before each piece of work, "
+                                    "when a majority last answered it"
+                                  : "";
 }
 
 static const char *remedy(const struct ended_run *run, enum property violated) {
@@ -286,8 +351,11 @@ static const char *remedy(const struct ended_run *run, enum property violated) {
         return on_restart;
     if (violated == PROPERTY_W1)
         return setup->remedy[REMEDY_LOST_WRITES];
+
+    const struct system_state *state = run->own_state;
+    const struct work_overlap worst = work_cost(&state->work, run->end_us).worst;
     if (violated == PROPERTY_S2)
-        return setup->remedy[REMEDY_SPLIT_BRAIN];
+        return worst.number > 0 ? remedy_for_overlap(&worst) : setup->remedy[REMEDY_SPLIT_BRAIN];
 
     return violated == PROPERTY_O1 ? setup->remedy[REMEDY_DOWNTIME] : "";
 }
@@ -297,6 +365,8 @@ static void write_result(const struct ended_run *run, struct writer *out) {
     app_report_write(&state->app, out);
     sandbox_write_setup(run->header, out);
     configuration_write(run, out);
+    if (state->has_work)
+        service_report_write_work(run, out);
     if (!system_setup(run->header)->has_clients)
         return;
 

@@ -192,8 +192,6 @@ static bool suits_service(const struct statement *statement, const struct trace_
     const uint8_t store_nodes = system_setup(run)->store_nodes;
     const bool needs_file = command_strikes_component(command) || action_of(command) != NULL;
 
-    if (store_nodes == 0 && (needs_file || needs_clients(statement)))
-        return statement_fail(error, 1, "this is for a store, and --store none has no nodes");
     if (needs_file && may_mean_copy(statement, run))
         return statement_fail(error, 1,
                               "a copy of a service has no actions, manager or server; name a node "
@@ -265,7 +263,7 @@ const struct subject_scenario system_scenario = {
     .answering = answering,
     .is_answer = is_answer,
     .begin_watch = system_begin_watch,
-    .meter = &clients_meter,
+    .meter = workload_meter,
 };
 
 const struct subject_scenario service_scenario = {
@@ -290,5 +288,5 @@ const struct subject_scenario service_scenario = {
 .answering = answering,
 .is_answer = is_answer,
     .begin_watch = system_begin_watch,
-    .meter = &work_meter,
+    .meter = workload_meter,
 };

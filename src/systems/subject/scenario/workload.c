@@ -274,7 +274,7 @@ static bool clients_have_caught_up(const struct condition_query *query,
     return is_read_back(query, watch);
 }
 
-const struct condition_meter clients_meter = {
+static const struct condition_meter clients_meter = {
     .request = request_read,
     .has_caught_up = clients_have_caught_up,
     .longest_outage = state_write_outage,
@@ -299,7 +299,11 @@ static bool work_has_caught_up(const struct condition_query *query,
     return false;
 }
 
-const struct condition_meter work_meter = {
+static const struct condition_meter work_meter = {
     .has_caught_up = work_has_caught_up,
     .replaces_outages = true,
 };
+
+const struct condition_meter *workload_meter(const struct state *state) {
+    return state_goes_by_work(state) ? &work_meter : &clients_meter;
+}

@@ -30,8 +30,16 @@
 
 /* ---- which is meant ---- */
 
+static bool has_pattern_of_nodes(const struct settings *settings) {
+    const bool has_pattern = (settings->given & (SETTING_BIT(WORKS) | SETTING_BIT(BEGINS))) != 0;
+    return has_pattern && (settings->given & SETTINGS_OF_APPS) == 0;
+}
+
 static bool system_is_meant(const struct settings *settings) {
     REQUIRE(setting_row(SETTING_OWN) == system_settings.rows); /* see settings.h */
+
+    if (has_pattern_of_nodes(settings))
+        return true;
 
     /* A file can only name a program of the gallery. */
     if (!settings_have_command(settings) || settings->line[SETTING_PROGRAM] != 0)
@@ -43,9 +51,8 @@ static bool system_is_meant(const struct settings *settings) {
 }
 
 static bool service_is_meant(const struct settings *settings) {
-    const bool has_pattern = (settings->given & (SETTING_BIT(WORKS) | SETTING_BIT(BEGINS))) != 0;
     return settings_have(settings, SETTING_STORE) ||
-           (has_pattern && (settings->given & SETTINGS_OF_APPS) == 0);
+           (has_pattern_of_nodes(settings) && settings_have(settings, SETTING_STORE_NODES));
 }
 
 /* ---- setting up ---- */

@@ -242,10 +242,10 @@ static void leave_out_store(struct settings *settings) {
         memset(&settings->ring, 0, sizeof settings->ring);
 }
 
-/* A trace lacks the application's command, without which its pattern would ask for a service. */
+/* A trace lacks the application's command, without which its pattern would be the nodes'. */
 static void leave_out_unknown_app(struct settings *settings) {
     struct system_setup *setup = system_setup(settings);
-    if (setup->app[0] == '\0') {
+    if (setup->has_app && setup->app[0] == '\0') {
         setup->works[0] = '\0';
         setup->idle_us = 0;
     }

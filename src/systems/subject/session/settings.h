@@ -29,10 +29,10 @@
 #define SETTING_REQUEST (SETTING_OWN + 21)
 
 #define SETTINGS_OF_SHAPE (SETTING_BIT(KINDS) | SETTING_BIT(LEADERS))
-#define SETTINGS_OF_SERVICES                                                                       \
-    (SETTING_BIT(STORE) | SETTING_BIT(STORE_NODES) | SETTING_BIT(BEGINS) | SETTING_BIT(ENDS))
+#define SETTINGS_OF_SERVICES (SETTING_BIT(STORE) | SETTING_BIT(STORE_NODES))
 #define SETTINGS_OF_APPS (SETTING_BIT(APP) | SETTING_BIT(REQUEST))
-#define SETTINGS_OF_WORK (SETTING_BIT(WORKS) | SETTING_BIT(IDLE)) /* of either */
+#define SETTINGS_OF_WORK                                                                           \
+    (SETTING_BIT(WORKS) | SETTING_BIT(BEGINS) | SETTING_BIT(ENDS) | SETTING_BIT(IDLE))
 
 #define KINDS_NEED_SYSTEM "only a real system has nodes of other kinds (ringleader help systems)"
 

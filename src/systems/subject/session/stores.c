@@ -21,7 +21,6 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/workload/patterns.h"
 
-static const char no_store[] = "none";
 const char *const stores_usual[] = { "redis",   "etcd",      "zookeeper",  "postgres",
                                      "mariadb", "memcached", "kubernetes", NULL };
 enum { USUAL_STORES = COUNT_OF(stores_usual) - 1 };
@@ -31,7 +30,8 @@ enum { USUAL_STORES = COUNT_OF(stores_usual) - 1 };
 static void add_usual_stores(struct text *out) {
     for (size_t i = 0; i < USUAL_STORES; i++)
         text_addf(out, "%s, ", stores_usual[i]);
-    text_addf(out, "any of `ringleader list systems`, a system's file, or `%s`", no_store);
+    text_add(out, "any of `ringleader list systems`, or a system's file. For a program that elects "
+                  "over its own sockets, leave --store out");
 }
 
 /* Returns the built-in file for which a word stands, or NULL. */
@@ -51,8 +51,6 @@ enum err stores_find(const char *command, struct system_file *out, struct err_in
     struct text word = text_local(64);
     text_add_n(&word, command, strcspn(command, " "));
     *out = (struct system_file){ .head = "", .command = command, .options = "" };
-    if (text_equal(command, no_store))
-        return ERR_NONE;
 
     if (find_builtin(word.data) != NULL) {
         system_file_take(find_builtin(word.data), command, out);
@@ -124,7 +122,7 @@ static enum err count_store_nodes(const struct system_file *file, struct program
 
 /* ---- settings ---- */
 
-static enum err check_patterns(struct system_setup *setup, struct err_info *info) {
+enum err stores_check_patterns(struct system_setup *setup, struct err_info *info) {
     const bool has_works = setup->works[0] != '\0', has_begins = setup->begins[0] != '\0';
     if (!has_works && !has_begins)
         return err_describe(
@@ -138,8 +136,7 @@ static enum err check_patterns(struct system_setup *setup, struct err_info *info
     if (has_begins && setup->ends[0] == '\0')
         return err_describe(
             info, ERR_USAGE,
-            "--begins needs --ends, the line with which the job ends or the lock is "
-            "lost");
+            "--begins needs --ends, the line with which a node stops working or leading");
 
     return patterns_check(setup, info);
 }
@@ -151,7 +148,6 @@ enum err stores_check_options(struct settings *settings, struct err_info *info) 
         struct text text = text_in(info->text, sizeof info->text);
         text_add(&text, "say where the service takes its lock, with --store: ");
         add_usual_stores(&text);
-        text_add(&text, ". " APP_HINT);
         return ERR_USAGE;
     }
 
@@ -161,7 +157,7 @@ enum err stores_check_options(struct settings *settings, struct err_info *info) 
             "--store needs the command of your service, after --: ringleader ... -- "
             "python3 service.py");
 
-    return check_patterns(system_setup(settings), info);
+    return stores_check_patterns(system_setup(settings), info);
 }
 
 enum err stores_add_nodes(const struct system_file *file, struct settings *settings,
@@ -171,12 +167,7 @@ enum err stores_add_nodes(const struct system_file *file, struct settings *setti
         settings->nodes = SERVICE_COPIES;
     settings->ring.count = 0; /* it would lack the nodes of the store */
 
-    if (file->head[0] == '\0' && (setup->store_nodes > 0 || setup->client[0] != '\0'))
-        return err_describe(info, ERR_USAGE, "--store %s has no nodes: leave %s out", no_store,
-                            setup->store_nodes > 0 ? "--store-nodes" : "--client");
-
-    const enum err err =
-        file->head[0] != '\0' ? count_store_nodes(file, &settings->programs, info) : ERR_NONE;
+    const enum err err = count_store_nodes(file, &settings->programs, info);
     if (err != ERR_NONE)
         return err;
     if (settings->nodes + setup->store_nodes > NODES_MAX)

@@ -49,7 +49,7 @@
 
 bool systems_meant(const struct programs *programs) {
     struct system_file file;
-    return programs_are_service(programs) ||
+    return programs_are_service(programs) || programs_print_work(programs) ||
            (programs->command[0] != '\0' && (programs_setup(programs)->state[0] != '\0' ||
                                              system_file_find(programs->command, &file)));
 }
@@ -252,6 +252,11 @@ static enum err choose_app(struct settings *settings, struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
     const bool has_request = setup->request[0] != '\0', has_works = setup->works[0] != '\0';
     setup->has_app = setup->app[0] != '\0';
+    if (setup->begins[0] != '\0' || setup->ends[0] != '\0')
+        return err_describe(info, ERR_USAGE,
+                            setup->has_app
+                                ? "--app takes --works or --request, but no --begins or --ends"
+                                : "--ends needs --begins or --works");
     if (!setup->has_app && (has_request || setup->idle_us > 0))
         return err_describe(info, ERR_USAGE, "%s needs your application: give --app COMMAND",
                             has_request ? "--request" : "`idle`");
@@ -267,14 +272,32 @@ static enum err choose_app(struct settings *settings, struct err_info *info) {
     return patterns_check(setup, info);
 }
 
+/* Checks the options for one's own system whose nodes print their work. */
+static enum err choose_work(struct settings *settings, struct err_info *info) {
+    struct system_setup *setup = system_setup(settings);
+    struct system_file file;
+    if (!settings_have_command(settings) || settings->line[SETTING_PROGRAM] != 0)
+        return err_describe(
+            info, ERR_USAGE,
+            "a pattern needs the command of your program, after --: ringleader ... -- ./server");
+    if (system_file_find(settings->programs.command, &file))
+        return err_describe(info, ERR_USAGE,
+                            "this system's file tells who leads, so a pattern is for your "
+                            "application: give --app COMMAND (ringleader help applications)");
+
+    setup->has_roles_by_work = setup->state[0] == '\0';
+    return stores_check_patterns(setup, info);
+}
+
 static enum err check_commands(struct settings *settings, struct err_info *info) {
     const struct system_setup *setup = system_setup(settings);
 #ifndef __linux__
     return err_describe(info, ERR_UNSUPPORTED, MEMBER_NEEDS_LINUX);
 #endif
 
-    enum err err = programs_are_service(&settings->programs) ? stores_check_options(settings, info)
-                                                             : choose_app(settings, info);
+    enum err err = programs_are_service(&settings->programs)  ? stores_check_options(settings, info)
+                   : programs_print_work(&settings->programs) ? choose_work(settings, info)
+                                                              : choose_app(settings, info);
     if (err == ERR_NONE && settings->engine != ENGINE_THREADS)
         err = subject_refuse_simulation(header_of(settings).subject, info);
     if (err == ERR_NONE)
@@ -315,7 +338,6 @@ static void take_defaults(struct programs *programs, struct programs own) {
         /* A store of several nodes adds its own failover to that of the service. */
         failover_us = SERVICE_FAILOVER_US + (setup->store_nodes > 1 ? failover_us : 0);
         setup->store_has_many_leaders = programs_have_many_leaders(&own);
-        own.overlap_us = WORK_OVERLAP_US;
     } else if (set_is_empty(programs->voters)) {
         programs->voters = own.voters;
     }
@@ -323,7 +345,7 @@ static void take_defaults(struct programs *programs, struct programs own) {
     if (setup->failover_us == 0)
         setup->failover_us = failover_us;
     if (programs->overlap_us == 0)
-        programs->overlap_us = own.overlap_us;
+        programs->overlap_us = programs_print_work(programs) ? WORK_OVERLAP_US : own.overlap_us;
 
     /* With clients there is no default overlap, and 0 tells the monitor not to limit it. */
     if (programs->overlap_us == 0 && !setup->has_clients)
@@ -442,7 +464,8 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     /* The jobs are in the order of `verbs`, so those before JOB_WRITE need no client.  The
      * user's client does several jobs, and is told which. */
     for (int i = 0; err == ERR_NONE && i < (setup->has_clients ? JOB_COUNT : JOB_WRITE); i++) {
-        if (set_is_empty(header_system_nodes(header)) || (i == JOB_LOOKUP && !setup->has_lookups))
+        if ((i == JOB_STATE && setup->has_roles_by_work) ||
+            (i == JOB_LOOKUP && !setup->has_lookups))
             continue;
 
         config.is_users[i] = given[i][0] != '\0';

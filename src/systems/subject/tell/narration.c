@@ -41,6 +41,8 @@ bool narrate_system_event(struct narration_sink *sink, const struct state *befor
     struct stale_batch *untold = OWN_DATA(struct untold_reads, sink)->of_client;
     const enum system_event_kind kind = system_event_kind(event);
     const bool was_down = system_state(before)->app.is_down;
+    if (system_state(before)->has_roles_by_work && narrate_service_event(sink, before, event))
+        return true;
 
     if (!sink->is_verbose &&
         kind == (was_down ? SYSTEM_EVENT_APP_SERVED : SYSTEM_EVENT_APP_UNSERVED))
@@ -80,8 +82,6 @@ void narrate_service_setup(const struct trace_header *header, struct text *headl
     const struct node_set store = header_store(header);
     const struct node_set copies = set_minus(set_all(header->elect.nodes), store);
     text_addf(headline, "%s each run `%s`", short_names(copies).data, header->programs.command);
-    if (set_is_empty(store))
-        return;
 
     text_addf(remark, "the store is on %s: ", short_names(store).data);
     header_add_system(header, remark);

@@ -78,6 +78,7 @@ static void add_overlap(const struct sentence *self) {
     const struct work_overlap overlap = { .old_holder = step->node,
                                           .new_holder = step->other,
                                           .nodes = step->who,
+                                          .kind = step->own_flags / OVERLAP_KIND_UNIT,
                                           .after_pause =
                                               (step->own_flags & OVERLAP_AFTER_PAUSE) != 0,
                                           .length_us = step->amount };

@@ -42,3 +42,4 @@ extern const struct story_info step_stops_work;       /* STEP_DOWN; `text` is it
  * `text` the lock, and `own_flags` are these. */
 extern const struct story_info step_overlap;
 enum { OVERLAP_AFTER_PAUSE = 1, OVERLAP_OF_BELIEFS = 2 };
+enum { OVERLAP_KIND_UNIT = 4 }; /* the enum overlap_kind lies above these */

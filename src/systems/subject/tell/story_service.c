@@ -155,12 +155,19 @@ static void on_role(struct story *self, const struct state *before, const struct
 
 bool service_story_event(struct story *self, const struct state *before,
                          const struct event *event) {
-    if (event->kind == EVENT_VIOLATION && event->property != PROPERTY_S2)
-        return false;
-    if (event->kind == EVENT_VIOLATION)
-        service_story_time(self, before, event->t_us); /* its overlap has a step */
+    if (!system_state(before)->has_roles_by_work)
+        return system_story_event(self, before, event);
 
-    system_story_cause(self, before, event);
+    if (event->kind == EVENT_VIOLATION && event->property != PROPERTY_S2)
+        return system_story_event(self, before, event);
+    if (event->kind == EVENT_VIOLATION)
+        (void)service_story_time(self, before, event->t_us); /* its overlap has a step */
+
+    if (system_state(before)->is_store)
+        system_story_cause(self, before, event);
+    else
+        (void)system_story_event(self, before, event);
+
     if (event->node >= before->elect.nodes)
         return true;
 
@@ -193,7 +200,8 @@ static void tell_overlap(struct story *self, const struct state *state,
         step->term = overlap->number;
         step->other = overlap->new_holder;
         step->own_flags = (overlap->after_pause ? OVERLAP_AFTER_PAUSE : 0) |
-                          (work->is_belief ? OVERLAP_OF_BELIEFS : 0);
+                          (work->is_belief ? OVERLAP_OF_BELIEFS : 0) |
+                          overlap->kind * OVERLAP_KIND_UNIT;
         steps_quote(step, work->lock[overlap->lock].name);
         rest_on_work(self, step, overlap->nodes);
     }
@@ -245,15 +253,9 @@ static bool is_steady(const struct story *self, const struct state *state, int64
            now_us >= time_plus(changed_us, state->elect.timers.vote_timeout_us);
 }
 
-void service_story_time(struct story *self, const struct state *state, int64_t now_us) {
+static void tell_progress(struct story *self, const struct state *state, int64_t now_us) {
     const struct work *work = &system_state(state)->work;
     const struct work_cost cost = work_cost(work, now_us);
-    for (uint8_t lock = 0; lock < work->lock_count; lock++) {
-        const struct work_overlap overlap = work_overlap_at(work, lock, now_us);
-        if (overlap.number > 0)
-            tell_overlap(self, state, &overlap);
-    }
-
     tell_outage(self, state, &cost);
     if (self->over || cost.is_down || work->lock_count == 0 || !is_steady(self, state, now_us))
         return;
@@ -267,4 +269,18 @@ void service_story_time(struct story *self, const struct state *state, int64_t n
         rest_on_work(self, add_work(self, state, STORY_STILL_LEAD, now_us, set_first(workers)),
                      workers);
     self->over = true;
+}
+
+bool service_story_time(struct story *self, const struct state *state, int64_t now_us) {
+    const struct work *work = &system_state(state)->work;
+    const bool overlaps_count = !work->is_election || state_is_ready(state);
+    for (uint8_t lock = 0; lock < work->lock_count && overlaps_count; lock++) {
+        const struct work_overlap overlap = work_overlap_at(work, lock, now_us);
+        if (overlap.number > 0)
+            tell_overlap(self, state, &overlap);
+    }
+
+    if (system_state(state)->has_roles_by_work)
+        tell_progress(self, state, now_us);
+    return system_state(state)->has_roles_by_work;
 }

@@ -5,14 +5,15 @@
 #include "systems/subject/tell/narration.h"
 #include "systems/subject/tell/step_kinds.h"
 #include "systems/subject/tell/story_service.h"
-#include "systems/subject/tell/story_system.h"
 #include "systems/subject/tell/why_service.h"
 #include "systems/subject/tell/why_system.h"
 #include "systems/subject/tell/work_log.h"
 
 const struct subject_tell system_tell = {
+    .view_event = work_log_event,
     .steps = system_steps,
-    .story_event = system_story_event,
+    .story_event = service_story_event,
+    .story_time = service_story_time,
     .situation = why_system_situation,
     .why_node = why_system_node,
     .why_event = why_system_event,

@@ -133,7 +133,7 @@ const char *why_service_word(const struct state *state, uint8_t node, int64_t no
 
 bool why_service_is_cut_off(const struct state *state, uint8_t node) {
     const struct node_set store = why_service_store(state);
-    return !set_is_empty(store) && set_is_empty(set_and(store, cuts_mutual(&state->cuts, node)));
+    return set_is_empty(set_and(store, cuts_mutual(&state->cuts, node)));
 }
 
 /* Returns those of these nodes that have this role. */
@@ -167,8 +167,6 @@ const char *why_service_store_trouble(const struct state *state, enum remedy *re
     if (remedy != NULL)
         *remedy = remedy_for(state, store);
 
-    if (set_is_empty(store))
-        return NULL;
     if (set_is_empty(set_and(store, state_live(state))))
         return "is down";
     if (set_is_empty(awake))

@@ -18,7 +18,7 @@
 #include "core/trace/state.h"
 #include "systems/subject/trace/work.h"
 
-/* The nodes of the store; there are none with `--store none`. */
+/* The nodes of the store. */
 static inline struct node_set why_service_store(const struct state *state) {
     return state->voters.with[STANDING_STORE];
 }
@@ -43,7 +43,7 @@ const struct work_lock *why_service_vacant_lock(const struct state *state, int64
 enum node_status why_service_status(const struct state *state, uint8_t node, int64_t now_us);
 /* "working", "standby", "starting", "restarting", "store", "store leader", "paused" or "down". */
 const char *why_service_word(const struct state *state, uint8_t node, int64_t now_us);
-/* Is there a store, and has the copy a working link with none of its nodes? */
+/* Has the copy a working link with none of the store's nodes? */
 bool why_service_is_cut_off(const struct state *state, uint8_t node);
 /* Returns what keeps the whole store from serving, as in "is down", or NULL if nothing is known
  * to.  `remedy` may be NULL; otherwise it gets what would help. */

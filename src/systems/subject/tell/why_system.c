@@ -5,6 +5,7 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
+#include "core/base/time.h"
 #include "core/tell/node_faults.h"
 #include "core/tell/situation.h"
 #include "core/tell/view.h"
@@ -25,6 +26,7 @@
 #include "systems/subject/trace/packet_filter.h"
 #include "systems/subject/trace/packet_rules.h"
 #include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 
 /* ---- the status line ---- */
@@ -44,8 +46,11 @@ struct phrase why_system_situation(const struct state *state, int64_t now_us,
             return by_roles;
 
         out->tone = SITUATION_BAD;
-        return why_phrase("split brain: %s",
-                          situation_of_rivals(state, leaders, "acknowledge writes").data);
+        return why_phrase(
+            "split brain: %s",
+            situation_of_rivals(state, leaders,
+                                state_goes_by_work(state) ? "work" : "acknowledge writes")
+                .data);
     }
 
     const uint8_t leader = set_first(leaders);
@@ -92,6 +97,21 @@ void why_system_faults(const struct state *state, uint8_t node, bool is_brief, s
     }
 }
 
+/* Tells how work is measured, and of the latest overlap if one of these nodes was in it. */
+static void add_work(const struct work *work, struct node_set nodes, int64_t now_us,
+                     struct why *out) {
+    const struct work_overlap latest = work_cost(work, now_us).latest;
+    if (!set_is_empty(set_and(latest.nodes, nodes))) {
+        struct text overlap = text_local(WHY_TEXT_BYTES);
+        work_describe_overlap(work, &latest, &overlap);
+        why_fact(out, "overlap", "%s", overlap.data);
+    }
+
+    struct text measure = text_local(WHY_TEXT_BYTES);
+    work_describe_measure(work, &measure);
+    why_fact(out, "measure", "%s", measure.data);
+}
+
 void why_system_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
     const struct state *state = view->state;
     const struct system_state *system = system_state(state);
@@ -99,6 +119,8 @@ void why_system_node(const struct view *view, uint8_t node, int64_t now_us, stru
     if (!state->node[node].started)
         return;
 
+    if (system->has_work)
+        add_work(&system->work, set_of(node), time_max(now_us, state->now_us), out);
     if (system->has_clients && !system->writes.stores_nothing)
         why_fact(out, "writes", "%s acknowledged, %s lost",
                  short_count(system->writes.node[node].acknowledged).data,
@@ -108,7 +130,7 @@ void why_system_node(const struct view *view, uint8_t node, int64_t now_us, stru
     const bool has_company = state_leads(state, node, now_us) && !set_is_empty(rivals);
     if (has_company && state->has_many_leaders)
         why_primaries_beside(state, node, rivals, out);
-    else if (has_company)
+    else if (has_company && !state_goes_by_work(state))
         why_so(out,
                "it leads at the same time as %s. An old leader continues until it learns of a new "
                "one or steps down, and the writes that it acknowledges until then may be lost",
@@ -150,6 +172,7 @@ static const char *const own_meanings[SYSTEM_EVENT_NONE + 1] = {
         "the manager decides on failovers. The node's other processes go on without it",
     [SYSTEM_EVENT_SERVER] =
         "the server is the database. It is up to its manager to notice what happens to it",
+    [SYSTEM_EVENT_WORK] = "this line matches --works, --begins or --ends",
     [SYSTEM_EVENT_APP_SERVED] = "it has printed a line of --works, or a --request has succeeded",
     [SYSTEM_EVENT_APP_UNSERVED] = "this gap is longer than those that it had before any fault",
     [SYSTEM_EVENT_APP_EXIT] = "it has ended by itself; ringleader never ends it for its silence",
@@ -157,11 +180,13 @@ static const char *const own_meanings[SYSTEM_EVENT_NONE + 1] = {
 };
 
 /* Returns what the event means, or how it is known; NULL if there is nothing special to say. */
-static const char *meaning_of(const struct event *event) {
+static const char *meaning_of(const struct state *state, const struct event *event) {
     switch (event->kind) {
     case EVENT_ROLE:
     case EVENT_LEASE:
     case EVENT_FOLLOW:
+        if (system_state(state)->has_roles_by_work)
+            return "a node counts as the leader while its lines show that it works";
         return "ringleader asks each node for its role several times a second, and this was the "
                "answer. The node's log may give the reason";
     case EVENT_PAUSE:
@@ -195,7 +220,12 @@ static const char *meaning_of(const struct event *event) {
 }
 
 void why_system_event(const struct state *before, const struct why_case *about, struct why *out) {
-    const char *meaning = meaning_of(about->event);
+    const struct system_state *system = system_state(before);
+    if (system->has_work && about->event->kind == EVENT_VIOLATION &&
+        about->event->property == PROPERTY_S2)
+        add_work(&system->work, system->nodes, before->now_us, out);
+
+    const char *meaning = meaning_of(before, about->event);
     if (meaning != NULL)
         why_so(out, "%s", meaning);
 

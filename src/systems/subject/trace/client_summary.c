@@ -3,6 +3,7 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
+#include "core/base/time.h"
 #include "core/trace/availability.h"
 #include "core/trace/kinds.h"
 #include "core/trace/state.h"
@@ -12,6 +13,7 @@
 #include "runtime/io/writer.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 
 /* ---- the numbers ---- */
@@ -76,6 +78,13 @@ static void measure(struct summary *self, const struct state *state, int64_t now
 
     if (self->leadership != LEADERSHIP_NEVER)
         take_writes(self, state, now_us);
+
+    /* Two leaders that work are a split brain, even if only one of them takes writes. */
+    const struct work_cost work = work_cost(&own->work, now_us);
+    if (!own->is_store && work.split_us > time_max(self->split_brain_us, 0)) {
+        self->split_brain_us = work.split_us;
+        self->split_nodes = work.worst.nodes;
+    }
 
     /* Whether a blocked port has kept primaries apart is not known. */
     if (self->has_many_leaders && own->was_firewalled && self->split_brain_us == 0)

@@ -42,6 +42,7 @@ const struct json_field system_setup_fields[] = {
     FIELD("works", TEXT, works, SET),
     FIELD("begins", TEXT, begins, SET),
     FIELD("ends", TEXT, ends, SET),
+    FIELD("roles_by_work", BOOL, has_roles_by_work, SET),
     { "groups", FIELD_OBJECT, WHEN_SET, MEMBER(groups),
       .inner =
           FIELDS(FIELD("lock", BOOL, groups.has_lock, SET), FIELD("job", BOOL, groups.has_job, SET),
@@ -66,8 +67,6 @@ const char *system_check_header(const struct trace_header *header) {
     const struct system_setup *setup = system_setup(header);
     if (setup->store_nodes >= header->elect.nodes)
         return "`store_nodes` must be fewer than the nodes";
-    if (setup->has_clients && set_is_empty(header_system_nodes(header)))
-        return "a service without a store has no `clients`";
     if ((setup->has_outside_client || setup->has_lookups) && !setup->has_clients)
         return "`outside_client` and `lookups` need `clients`";
     return NULL;

@@ -9,10 +9,30 @@
 #include "core/trace/voters.h"
 
 bool programs_are_service(const struct programs *programs) {
+    return programs_setup(programs)->store[0] != '\0' || programs_setup(programs)->store_nodes > 0;
+}
+
+bool programs_print_work(const struct programs *programs) {
     const struct system_setup *setup = programs_setup(programs);
     const bool has_pattern = setup->works[0] != '\0' || setup->begins[0] != '\0';
     const bool has_app = setup->has_app || setup->app[0] != '\0' || setup->request[0] != '\0';
-    return setup->store[0] != '\0' || (has_pattern && !has_app);
+    return has_pattern && !has_app;
+}
+
+bool header_is_own_system(const struct trace_header *header) {
+    return !programs_are_service(&header->programs) && system_setup(header)->system[0] == '\0';
+}
+
+bool header_has_last_step(const struct trace_header *header) {
+    const struct system_setup *setup = system_setup(header);
+    if (programs_are_service(&header->programs))
+        return header->elect.nodes - setup->store_nodes > 1;
+
+    /* One of two voters is no majority, and rightly does not take over. */
+    const struct node_set given = header->programs.voters;
+    const int voters = set_is_empty(given) ? header->elect.nodes : set_count(given);
+    return header_is_own_system(header) && voters > 2 && !setup->has_clients && !setup->has_app &&
+           !header_has_many_primaries(header);
 }
 
 struct node_set header_store(const struct trace_header *header) {

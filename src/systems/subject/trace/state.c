@@ -5,6 +5,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/trace/availability.h"
+#include "core/trace/cuts.h"
 #include "core/trace/failovers.h"
 #include "core/trace/subject_trace.h"
 #include "core/trace/voters.h"
@@ -31,6 +32,8 @@ static void begin_system(struct state *state, const struct trace_header *header)
     struct system_state *own = system_state(state);
     own->has_clients = system_setup(header)->has_clients;
     own->is_store = system_setup(header)->store_nodes > 0;
+    own->has_work = own->is_store || programs_print_work(&header->programs);
+    own->has_roles_by_work = own->is_store || system_setup(header)->has_roles_by_work;
     own->nodes = header_system_nodes(header);
     own->with_client = header_client_nodes(header);
     text_copy(own->leading_role, sizeof own->leading_role, header_leading_role(header));
@@ -45,11 +48,7 @@ static void begin_system(struct state *state, const struct trace_header *header)
         .checked_us = TIME_PAST,
     };
     app_begin(state, header);
-}
-
-static void begin_service(struct state *state, const struct trace_header *header) {
-    begin_system(state, header);
-    work_init(&system_state(state)->work, header);
+    work_init(&own->work, header);
 
     /* The store is known before its nodes have said what they are. */
     for (uint8_t i = 0; i < header->elect.nodes; i++) {
@@ -122,6 +121,40 @@ static void on_node(struct state *state, const struct event *event) {
     state->partly_paused = with_component(state, COMPONENT_IS_PAUSED);
 }
 
+static bool reaches_majority(const struct state *state, uint8_t node) {
+    return state_is_majority(state, set_and(cuts_mutual(&state->cuts, node), state_awake(state)));
+}
+
+static enum overlap_kind kind_in_election(const struct state *state,
+                                          const struct work_overlap *overlap) {
+    if (!state_is_ready(state))
+        return OVERLAP_FROM_START;
+    if (!reaches_majority(state, overlap->new_holder))
+        return OVERLAP_NEW_IN_MINORITY;
+    if (!reaches_majority(state, overlap->old_holder))
+        return OVERLAP_OLD_IN_MINORITY;
+
+    const bool are_linked =
+        set_has(cuts_mutual(&state->cuts, overlap->old_holder), overlap->new_holder);
+    return are_linked ? OVERLAP_LINKED : OVERLAP_TWO_MAJORITIES;
+}
+
+/* The work knows nothing of links, so an overlap that has just begun gets its kind here. */
+static void fold_work(struct state *state, const struct event *event) {
+    struct work *work = &system_state(state)->work;
+    const uint32_t known = work->overlap_count;
+    work_event(work, event);
+
+    for (uint8_t lock = 0; lock < work->lock_count && work->is_election; lock++) {
+        struct work_overlap *overlap = &work->lock[lock].overlap;
+        if (overlap->number > known)
+            overlap->kind = kind_in_election(state, overlap);
+    }
+
+    if (work->is_election && work->worst.number > known)
+        work->worst.kind = kind_in_election(state, &work->worst);
+}
+
 static void fold_system(struct state *state, const struct event *event) {
     struct system_state *own = system_state(state);
     writes_event(&own->writes, event);
@@ -129,6 +162,8 @@ static void fold_system(struct state *state, const struct event *event) {
     last_call_event(&own->last_call, event);
     if (own->has_clients)
         stale_event(&own->stale, event);
+    if (own->has_work)
+        fold_work(state, event);
 
     if (event->kind == EVENT_COMMAND)
         on_command(state, &event->command);
@@ -173,7 +208,6 @@ static void follow_store(struct state *state, const struct event *event) {
 static void fold_service(struct state *state, const struct event *event) {
     struct system_state *own = system_state(state);
     fold_system(state, event);
-    work_event(&own->work, event);
     if (event->kind != EVENT_READY)
         return;
 
@@ -200,6 +234,11 @@ static void note_claims(struct state *state, const struct event *event) {
 }
 
 /* ---- questions ---- */
+
+bool state_goes_by_work(const struct state *state) {
+    const struct system_state *own = system_state(state);
+    return own->has_work && (own->is_store || !own->has_clients);
+}
 
 const struct availability *state_system_leaders(const struct state *state) {
     return system_state(state)->is_store ? &system_state(state)->store : &state->availability;
@@ -238,18 +277,19 @@ static void measure_writes(const struct state *state, int64_t now_us, struct ava
     out->harm_us = cost.two_us;
 }
 
-static struct outage work_outage(int64_t from_us, int64_t length_us) {
-    return (struct outage){ from_us, length_us, OUTAGE_OWN, NODE_NONE, "no copy worked" };
+static struct outage work_outage(const struct work *work, struct work_gap gap) {
+    return (struct outage){ gap.from_us, gap.length_us, OUTAGE_OWN, NODE_NONE,
+                            work->is_election ? "no node worked" : "no copy worked" };
 }
 
-/* Replaces what the roles of a service say by what its work shows. */
+/* Replaces what the roles say by what the work shows. */
 static void measure_work(const struct state *state, int64_t now_us, struct availability *out) {
     const struct work *work = &system_state(state)->work;
     const struct work_cost cost = work_cost(work, now_us);
     out->downtime_us = cost.downtime_us;
     out->unable_us = cost.downtime_us;
-    out->longest_down = work_outage(cost.longest.from_us, cost.longest.length_us);
-    out->last_down = work_outage(cost.last.from_us, cost.last.length_us);
+    out->longest_down = work_outage(work, cost.longest);
+    out->last_down = work_outage(work, cost.last);
     out->until_us = cost.down_at_us;
 
     out->harm_us = cost.split_us;
@@ -261,6 +301,17 @@ static void measure_work(const struct state *state, int64_t now_us, struct avail
     out->able = cost.is_down ? SET_EMPTY : work_all_workers(work, now_us);
     if (!cost.is_down && set_is_empty(out->able) && out->failovers.leader != NODE_NONE)
         out->able = set_of(out->failovers.leader);
+}
+
+static void measure(const struct state *state, int64_t now_us, struct availability *out) {
+    if (state_goes_by_work(state))
+        measure_work(state, now_us, out);
+    else
+        measure_writes(state, now_us, out);
+}
+
+static const struct summary_source *summary_source(const struct state *state) {
+    return state_goes_by_work(state) ? work_summary_source(state) : client_summary_source(state);
 }
 
 static bool reflects(const struct state *state, const struct command *command) {
@@ -321,8 +372,8 @@ const struct subject_trace system_trace = {
     .begin = begin_system,
     .fold = fold_system,
     .leaders_changed = note_claims,
-    .measure = measure_writes,
-    .summary_source = client_summary_source,
+    .measure = measure,
+    .summary_source = summary_source,
     .measure_app = app_measure,
     .reflects = reflects,
     .strikes = strikes,
@@ -334,7 +385,7 @@ const struct subject_trace service_trace = {
     .header_fields = system_setup_fields,
     .wrote_header = service_wrote_header,
     .check_header = system_check_header,
-    .begin = begin_service,
+    .begin = begin_system,
     .fold = fold_service,
     .leaders_changed = note_claims,
     .measure = measure_work,

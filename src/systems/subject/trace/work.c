@@ -31,6 +31,7 @@ void work_init(struct work *self, const struct trace_header *header) {
     memset(self, 0, sizeof *self);
     self->is_belief = system_setup(header)->works[0] == '\0';
     self->given_idle_us = system_setup(header)->idle_us;
+    self->is_election = !programs_are_service(&header->programs);
     self->ready_us = TIME_NEVER;
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         self->copy[i] = (struct work_copy){ .worked_us = TIME_PAST,
@@ -72,7 +73,7 @@ static bool knows_rhythm(const struct work *self, const struct work_lock *lock, 
         return true;
     if (seen_us < time_max(LEARN_LEAST_US, 2 * lock->usual_gap_us))
         return false;
-    if (is_at_work && lock->gaps == 0)
+    if (is_at_work && (lock->gaps == 0 || self->is_election))
         return true;
 
     return lock->gaps >= LEARN_GAPS &&
@@ -224,7 +225,8 @@ static void begin_stretch(const struct work *self, struct work_lock *lock, uint8
 
     stretch->after_pause = !has_let_go && copy->resumed_us > stretch->last_us &&
                            copy->paused_us - stretch->last_us <= idle_us(self, lock);
-    if (has_let_go || t_us - lock->last_us > idle_us(self, lock))
+    if (has_let_go || (self->is_election && !stretch->after_pause) ||
+        t_us - lock->last_us > idle_us(self, lock))
         stretch->held_us = t_us;
     stretch->first_us = t_us;
     stretch->is_closed = false;
@@ -293,6 +295,36 @@ static void on_begin(struct work *self, struct work_lock *lock, uint8_t node, in
         join(self, lock, node, others, false);
 }
 
+/* ---- the first election ---- */
+
+/* Nodes may all begin as leaders, and then fall silent until one is elected.  That silence is no
+ * usual gap, so the line at t_us that ends it begins the rhythm anew. */
+static void skip_first_election(struct work *self, struct work_lock *lock, int64_t t_us) {
+    int workers = 0;
+    for (uint8_t i = 0; i < NODES_MAX; i++)
+        workers += self->copy[i].worked_us != TIME_PAST;
+
+    const bool was_silent =
+        set_is_empty(believers(self, lock)) && t_us - lock->last_us > idle_us(self, lock);
+    if (self->has_relearnt || workers < 2 || !was_silent)
+        return;
+
+    self->has_relearnt = true;
+    lock->first_us = t_us;
+    lock->gaps = 0;
+    lock->usual_gap_us = 0;
+}
+
+/* Overlaps that the first election has ended are part of the start. */
+static void forget_overlaps(struct work *self) {
+    self->overlap_count = 0;
+    self->worst = (struct work_overlap){ .number = 0 };
+    for (uint8_t i = 0; i < self->lock_count; i++) {
+        self->lock[i].overlap = self->worst;
+        self->lock[i].split_us = 0;
+    }
+}
+
 /* ---- events ---- */
 
 /* The copy no longer takes the lock for its own. */
@@ -341,6 +373,9 @@ static void on_line(struct work *self, const struct event *event) {
 
     struct work_lock *lock = lock_of(self, event->own_name, t_us);
     copy->worked_us = t_us;
+    if (lock != NULL && self->is_election && self->ready_us == TIME_NEVER)
+        skip_first_election(self, lock, t_us);
+
     if (lock != NULL && self->is_belief) {
         on_begin(self, lock, event->node, t_us);
     } else if (lock != NULL) {
@@ -412,6 +447,8 @@ void work_event(struct work *self, const struct event *event) {
         self->ready_us = event->t_us;
         for (uint8_t i = 0; i < self->lock_count; i++)
             self->lock[i].is_learnt = true;
+        if (self->is_election && set_is_empty(work_split_at(self, event->t_us - WORK_LAG_US)))
+            forget_overlaps(self);
     }
 
     if (event->node >= NODES_MAX)
@@ -542,11 +579,44 @@ void work_add_lock(const char *name, struct text *out) {
         text_addf(out, " under the lock `%s`", name);
 }
 
+/* Names first the node that the links show to be wrong, if they show one. */
+static void describe_rivals(const struct work_overlap *self, const char *length, struct text *out) {
+    const char *old = node_name(self->old_holder), *rival = node_name(self->new_holder);
+    const char *time = self->length_us > 0 ? length : "a moment";
+
+    if (self->kind == OVERLAP_FROM_START)
+        text_addf(out, "%s worked at once from the start, before any fault",
+                  short_names(self->nodes).data);
+    else if (set_count(self->nodes) > 2)
+        text_addf(out, "two or more of %s worked at once for %s", short_names(self->nodes).data,
+                  time);
+    else if (self->after_pause)
+        text_addf(out, "%s resumed and went on working beside %s for %s", old, rival, time);
+    else if (self->kind == OVERLAP_NEW_IN_MINORITY)
+        text_addf(out, "%s began to work without a majority, and did so beside %s for %s", rival,
+                  old, time);
+    else if (self->kind == OVERLAP_OLD_IN_MINORITY)
+        text_addf(out, "%s went on working without a majority, and did so beside %s for %s", old,
+                  rival, time);
+    else if (self->kind == OVERLAP_TWO_MAJORITIES)
+        text_addf(out,
+                  "%s and %s each reached a majority but not each other, and both worked for %s",
+                  old, rival, time);
+    else
+        text_addf(out, "%s began to work beside %s, and both worked for %s", rival, old, time);
+}
+
 void work_overlap_describe(const struct work_overlap *self, const char *lock, bool is_belief,
                            struct text *out) {
     const char *old_holder = node_name(self->old_holder);
     const struct short_text length =
         self->length_us < US_PER_S ? short_time(self->length_us) : short_seconds(self->length_us);
+
+    if (self->kind != OVERLAP_OF_LOCK) {
+        describe_rivals(self, length.data, out);
+        work_add_lock(lock, out);
+        return;
+    }
 
     /* It is not known which of three has worked for how long. */
     if (set_count(self->nodes) > 2) {
@@ -583,14 +653,16 @@ void work_describe_measure(const struct work *self, struct text *out) {
     for (uint8_t i = 0; i < self->lock_count; i++)
         most_us = time_max(most_us, work_idle_us(self, i));
 
+    const char *worker = self->is_election ? "node" : "copy";
     if (self->is_belief)
-        text_add(out, "Belief was checked, not work: a copy counts as working from --begins to "
-                      "--ends, even while it is blocked.");
+        text_addf(out,
+                  "Belief was checked, not work: a %s counts as working from --begins to "
+                  "--ends, even while it is blocked.",
+                  worker);
     else
-        text_addf(
-            out,
-            "Work was checked: a copy works while its lines are at most %s apart (--set idle).",
-            short_seconds(most_us).data);
+        text_addf(out,
+                  "Work was checked: a %s works while its lines are at most %s apart (--set idle).",
+                  worker, short_seconds(most_us).data);
 
     for (uint8_t i = 0; i < self->lock_count && self->lock_count > 1; i++) {
         text_add(out, i == 0 ? " The numbers are the worst of the locks " : "");

@@ -38,8 +38,9 @@ static void measure(struct summary *self, const struct state *state, int64_t now
     summary_take_availability(self, &now);
     leave_out_turns(self, &now);
 
-    /* A service claims nothing: its roles only lag behind its work. */
-    self->claimed_us = 0;
+    /* Roles that follow from the work claim nothing: they only lag behind it. */
+    if (system_state(state)->has_roles_by_work)
+        self->claimed_us = 0;
 }
 
 static struct node_set split_brain_at(const struct state *state, int64_t now_us) {

@@ -54,8 +54,7 @@ static void describe_title(const struct trace_header *header, int cols, struct r
     out->product = setup->system;
     out->size = short_format("%u %s", copies, copies == 1 ? "copy" : "copies");
     out->in_verdict = header->programs.command;
-    if (setup->system[0] != '\0')
-        text_format(out->name, sizeof out->name, "store: %.30s", setup->system);
+    text_format(out->name, sizeof out->name, "store: %.30s", setup->system);
 }
 
 /* ---- the headline and the status line ---- */
@@ -300,7 +299,7 @@ static int mark_work(const struct view *view, uint8_t node, int64_t from_us, int
     return cells[work_log_mark(view_work_log(view), work, node, from_us, to_us, now_us)];
 }
 
-static void describe_bars(const struct view *view, struct bars *out) {
+void service_describe_bars(const struct view *view, struct bars *out) {
     const struct work *work = &system_state(view->state)->work;
     const char *works = work->is_belief ? "says it works" : "works";
     const char *two = work->lock_count > 1 ? "two under one lock" : "two work";
@@ -328,8 +327,7 @@ static void describe_bars(const struct view *view, struct bars *out) {
 static bool work_can_come(const struct state *state) {
     const struct node_set store = why_service_store(state), awake = state_awake(state);
     return !state_is_ready(state) ||
-           (!set_is_empty(set_minus(awake, store)) &&
-            (set_is_empty(store) || !set_is_empty(set_and(awake, store))));
+           (!set_is_empty(set_minus(awake, store)) && !set_is_empty(set_and(awake, store)));
 }
 
 /* The leader is a copy that works.  A partition cuts off that one, or else the selected copy, or
@@ -373,7 +371,7 @@ const struct subject_tui service_tui = {
     .add_status = add_status,
     .describe_node = describe_node,
     .describe_title = describe_title,
-    .describe_bars = describe_bars,
+    .describe_bars = service_describe_bars,
     .glyphs = sandbox_glyphs,
     .help = sandbox_help,
     .offer_faults = sandbox_offer_faults,

@@ -18,6 +18,7 @@
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/subject/tui/sandbox.h"
+#include "systems/subject/tui/service.h"
 #include "tui/draw/strip.h"
 #include "tui/draw/style.h"
 #include "tui/pages/bars.h"
@@ -128,6 +129,8 @@ static void describe_bars(const struct view *view, struct bars *out) {
     const struct writes *writes = &system_state(view->state)->writes;
     const struct kinds *kinds = &view->state->voters.kinds;
     const struct system_setup *setup = system_setup(&view->header);
+    if (state_goes_by_work(view->state))
+        service_describe_bars(view, out);
     if (!setup->has_clients && !setup->has_app)
         return;
 

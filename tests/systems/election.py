@@ -1,0 +1,64 @@
+"""An election over UDP, whose leader prints `I lead` ten times a second.
+
+Each node promises its vote to one node at a time.  A node leads while a majority has promised.
+An argument plants a mistake:
+  no-majority   one vote is enough
+  no-promise    a node votes for whoever asks
+  eager         each node leads in its first second
+"""
+import os
+import socket
+import sys
+import time
+
+LEASE_S = 2
+ME, NODES = os.environ["NODE"], os.environ["NODES"].split()
+NEEDED = 1 if "no-majority" in sys.argv else len(NODES) // 2 + 1
+
+net = socket.socket(type=socket.SOCK_DGRAM)
+net.bind(("", 7000))
+net.setblocking(False)
+
+
+def send(node, word, stamp):
+    try:
+        net.sendto(f"{ME} {word} {stamp}".encode(), (node, 7000))
+    except OSError:
+        pass
+
+
+def received():
+    try:
+        while True:
+            yield net.recv(200).decode().split()
+    except OSError:
+        return
+
+
+started = time.monotonic()
+promised, promised_at = None, started  # an earlier life may have promised, too
+outranked_at = started  # when a node that comes before this one last asked for votes
+votes = {}  # when each was asked for
+
+while True:
+    for sender, word, stamp in received():
+        now = time.monotonic()
+        if word == "vote":
+            votes[sender] = float(stamp)
+            continue
+
+        if NODES.index(sender) < NODES.index(ME):
+            outranked_at = now
+        if sender == promised or now > promised_at + LEASE_S or "no-promise" in sys.argv:
+            promised, promised_at = sender, now
+            send(sender, "vote", stamp)
+
+    now = time.monotonic()
+    if ME == NODES[0] or now > outranked_at + LEASE_S / 2:
+        for node in NODES:
+            send(node, "ask", now)
+
+    is_eager = "eager" in sys.argv and now < started + 1
+    if is_eager or sum(now < asked + 0.9 * LEASE_S for asked in votes.values()) >= NEEDED:
+        print("I lead")
+    time.sleep(0.1)
