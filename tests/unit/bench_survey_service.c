@@ -9,6 +9,7 @@
  * second in the time in which it `works`, unless it is down or paused; it `limps` with one in two
  * seconds.  `succeeds` is like `works`, but counts from the last step.  The other verbs are `waits`
  * for the store, `exits`, `ends` for a line of --ends, and for the store `starts` and `leads`.
+ * A copy that `counts` has the fencing token 1 in its lines.
  * A node that is shut down stops at once, unless it `lingers`.
  * Without a node, a word sets an option or what earlier rows have shown: `for 8`, `lease 5`. */
 #include <stdio.h>
@@ -46,7 +47,7 @@ static uint8_t copies = 3;
 static struct trace_header header;
 static const struct entry *entry;
 static int64_t now_us;
-static bool is_busy, touches_nothing;
+static bool is_busy, touches_nothing, loses_writes;
 
 static int fact_count;
 static struct fact {
@@ -118,6 +119,11 @@ static void print_line(uint8_t node, enum system_event_kind kind, enum work_kind
     system_event(&event)->work_kind = (uint8_t)work_kind;
     text_copy(event.own_text, sizeof event.own_text,
               kind == SYSTEM_EVENT_EXIT ? "READONLY" : "job");
+    if (fact_now(node, "counts") != NULL) {
+        system_state(&monitor.state)->work.groups.has_token = true;
+        text_copy(work_line(&event)->token, EVENT_WORD_BYTES, "1");
+    }
+
     put(event);
 }
 
@@ -248,6 +254,7 @@ static void read_setting(const char *word, int64_t us) {
         { "overlap", &header.programs.overlap_us },
     };
 
+    loses_writes |= text_equal(word, "loses");
     is_busy |= text_equal(word, "busy");
     touches_nothing |= text_equal(word, "void");
     for (size_t i = 0; i < COUNT_OF(settings); i++) {
@@ -257,7 +264,8 @@ static void read_setting(const char *word, int64_t us) {
 }
 
 static void read_facts(const char *at) {
-    for (fact_count = 0, is_busy = touches_nothing = false; *at != '\0'; at += strcspn(at, ",")) {
+    for (fact_count = 0, is_busy = loses_writes = touches_nothing = false; *at != '\0';
+         at += strcspn(at, ",")) {
         char first[16] = "", second[16] = "", times[16] = "";
         at++;
         (void)sscanf(at, " %15[^ ,] %15[^ ,] %15[^ ,]", first, second, times);
@@ -344,6 +352,7 @@ static void run_row(const char *line) {
     }
 
     play_missed_expectation();
+    system_state(&monitor.state)->writes.lost = loses_writes;
     entry = add_entry(fault->name);
 }
 
@@ -519,11 +528,18 @@ TEST(a_split_brain_gets_the_remedy_that_fits_what_was_seen) {
           "\n"
 
           "store-wipe: A works 0..4, B works 1, C succeeds 5 => FAIL: [...]; the store had lost "
-          "the lock with its data[...] > check the lock before each batch, and stop working when "
-          "that fails\n"
+          "all its data\n"
+
+          "reset: A works 0, A ends 19, B works 5 => FAIL: [...] begun to work > check [...]\n"
+
+          "pause: B works 5..12, C works 8 => FAIL: B went on working for 4.0 s after C had begun "
+          "to work\n"
+
+          "store-partition: loses, E leads 3, A works 0..12, B works 6, C succeeds 5 => FAIL: "
+          "[...] > keep the lock in a store whose failover loses no writes, such as etcd\n"
 
           "store-partition: E leads 3, A works 0..12, B works 6, C succeeds 5 => FAIL: [...]; the "
-          "store had changed its leader[...] > keep the lock in a store with consensus[...]\n");
+          "store had changed its leader\n");
 }
 
 TEST(work_that_does_not_go_on_gets_the_remedy_that_fits_what_was_seen) {
@@ -541,32 +557,39 @@ TEST(work_that_does_not_go_on_gets_the_remedy_that_fits_what_was_seen) {
           "repair; B has waited 48.0 s for an answer from the store > give the client a timeout "
           "below the lease\n"
 
-          "store-restart: lease 5 => FAIL: [...] repair > give the lock a lease that cannot "
-          "grow[...]\n"
+          "store-restart: lease 5 => FAIL: [...] repair\n"
 
           "store-failover: lease 5, E leads 3, A exits 20, B exits 21, A exits 22..22 => FAIL: "
-          "[...]; the store had changed its leader[...](STORE_HOSTS)[...]\n"
+          "[...]; the store had changed its leader\n"
 
           "store-wipe: lease 5, A exits 20, B exits 21, C exits 22 => FAIL: [...]; the copies "
-          "exited 3 times after the repair, last with: READONLY > [...]\n");
+          "exited 3 times after the repair, last with: READONLY; the store had lost all its data > "
+          "let the service create anew [...]\n");
+}
+
+TEST(a_wrong_token_is_laid_to_the_store_only_if_that_has_lost_data) {
+    STORY(says, "store-wipe: A works 0, A counts 0, B counts 0, B succeeds 5 => FAIL: B took over "
+                "with token 1 after A had used token 1; the store had lost all its data > take the "
+                "tokens from [...]\n"
+                "reset: A works 0, A counts 0, B counts 0, B succeeds 5 => FAIL: B took over with "
+                "token 1 after A had used token 1\n");
 }
 
 TEST(the_last_step_finds_waiting_copies_that_are_broken) {
     STORY(
         says,
         "store-kill: lease 5, A works 0 => FAIL: no copy took over within 30.0 s when A was "
-        "crashed in the last step; earlier takeovers took at most 5.0 s[...] > give the wait for "
-        "the lock a timeout, and then connect and ask again > to wait longer, give --set "
+        "crashed in the last step; earlier takeovers took at most 5.0 s[...] > to wait longer, "
+        "give --set "
         "patience=DUR\n"
 
-        "store-kill: A works 0 => FAIL: [...] within 70.0 s [...] > give the lock a lease > [...]\n"
+        "store-kill: A works 0 => FAIL: [...] within 70.0 s [...] > give the lock a lease, [...]\n"
 
         "reset: A works 0, B succeeds 5..6 => FAIL: B took over in the last step, but then the "
-        "work stopped > look at its log in the kept folder\n"
+        "work stopped\n"
 
         "standby-partition: A works 0, B succeeds 5, C succeeds 7 => FAIL: B and C worked at once "
-        "when A was crashed in the last step; a waiting copy may have lost its session unnoticed > "
-        "check the lock before each batch, and stop working when that fails\n");
+        "when A was crashed in the last step\n");
 }
 
 TEST(downtime_fails_only_with_a_limit_and_while_the_store_serves) {
@@ -599,7 +622,7 @@ TEST(a_row_that_passes_tells_of_a_remarkable_cost) {
 
           "store-kill: A waits 0..28, A works 28, B succeeds 5 => PASS; the downtime outlasted the "
           "fault by 13.0 s; A waited 28.1 s for an answer from the store > give the client a "
-          "timeout[...](TCP keepalive)[...]\n"
+          "timeout, since TCP tries less and less often\n"
 
           "shutdown: B works 5, C succeeds 5 => PASS > for a quicker handover[...]\n"
 

@@ -5,6 +5,8 @@
  *
  *     A works 0..5000/100 [LOCK]    a line every 100 ms; `A works 9000` is one
  *     A begins T [LOCK]             ends, exits, pauses, resumes, stops, starts, waits, answered
+ *     A works 9000 =7 [LOCK]        with the fencing token 7
+ *     A faults T, A heals T         a fault or a repair that does nothing else
  *     cost T, overlap T, workers T, violations T, story T      as of that time
  */
 #include "core/base/macros.h"
@@ -18,6 +20,7 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
+#include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 
 #include "notation.h"
@@ -121,6 +124,8 @@ static void ask(const char *question, int64_t t_us, struct text *out) {
         text_add(out, letters(work_all_workers(work, t_us)).data);
     } else if (text_equal(question, "violations")) {
         text_add(out, violations);
+    } else if (text_equal(question, "late")) {
+        tokens_describe_late(&system_state(&monitor.state)->tokens, work, out);
     } else if (text_equal(question, "measure")) {
         work_describe_measure(work, out);
     }
@@ -131,7 +136,8 @@ static void ask(const char *question, int64_t t_us, struct text *out) {
     }
 }
 
-static void add_work(uint8_t node, enum work_kind kind, const char *times, const char *lock) {
+static void add_work(uint8_t node, enum work_kind kind, const char *times, const char *lock,
+                     const char *token) {
     char *rest;
     const long from = strtol(times, &rest, 10);
     const long until = *rest == '.' ? strtol(rest + 2, &rest, 10) : from;
@@ -141,6 +147,7 @@ static void add_work(uint8_t node, enum work_kind kind, const char *times, const
         system_event(event)->work_kind = (uint8_t)kind;
         text_copy(event->own_name, sizeof event->own_name, lock);
         text_copy(event->own_text, sizeof event->own_text, kind == WORK_ENDS ? "lost" : "x");
+        text_copy(work_line(event)->token, EVENT_WORD_BYTES, token);
     }
 }
 
@@ -171,9 +178,19 @@ static void service(const char *text, struct text *out) {
     for (size_t i = 0; i < COUNT_OF(matches); i++) {
         if (text_equal(verb, matches[i])) {
             const char *times = next_word(&line);
-            add_work(node_of(first), (enum work_kind)i, times, next_word(&line));
+            const char *word = next_word(&line);
+            const bool has_token = word[0] == '=';
+            system_setup(&header)->groups.has_token |= has_token;
+            add_work(node_of(first), (enum work_kind)i, times, has_token ? next_word(&line) : word,
+                     has_token ? word + 1 : "");
             return;
         }
+    }
+
+    if (text_equal(verb, "faults") || text_equal(verb, "heals")) {
+        struct event *event = add(EVENT_COMMAND, NODE_NONE, next_time(&line));
+        assert_true(command_parse(verb[0] == 'f' ? "cut A B" : "heal", 4, &event->command));
+        return;
     }
 
     size_t row = 0;
@@ -392,6 +409,155 @@ TEST(copies_that_take_turns_have_neither_downtime_nor_a_story) {
                    "story 20500 => 0 all start; [...] only B works\n");
 }
 
+/* ---- sums ---- */
+
+TEST(overlaps_add_up_from_one_fault_to_the_next) {
+    begin_service(true, 0);
+    STORY(service, "A begins 0\n"
+                   "B begins 2000..8000/2000\n"
+                   "B ends 2300..8300/2000\n"
+                   "A heals 5000\n"
+                   "violations 7900\n"
+                   "violations 30000 => 8100 single leader: A and B work at once, and with no "
+                   "fault between them the overlaps add up to more than 1.00 s\n"
+                   "A faults 5000\n"
+                   "violations 30000\n");
+
+    begin_service(false, 0);
+    STORY(service, "A works 0..20000/100\n"
+                   "B works 5050..5650/100\n"
+                   "violations 30000\n"
+                   "C works 9050..9650/100\n"
+                   "violations 30000 => 9450 single leader: A and C work at once, and [...]\n");
+}
+
+TEST(faults_do_not_divide_an_overlap_that_goes_on) {
+    begin_service(true, 0);
+    STORY(service,
+          "A begins 0\n"
+          "B begins 5000\n"
+          "A faults 5600\n"
+          "A faults 6200\n"
+          "violations 30000 => 6000 single leader: A and B work at once for more than 1.00 s\n");
+}
+
+/* ---- tokens ---- */
+
+TEST(a_holder_may_repeat_or_raise_its_token_and_each_lock_has_its_own) {
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "A works 5100 =6\n"
+                   "A exits 5200\n"
+                   "A works 7000 =6\n"
+                   "B works 9000 =18446744073709551615\n"
+                   "C works 9500 =0 mail\n"
+                   "violations 30000\n"
+                   "late 30000\n");
+}
+
+TEST(a_token_that_falls_or_is_given_twice_fails_once) {
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "B works 8000..12000/100 =5\n"
+                   "violations 30000 => 8000 rising tokens: B took over with token 5 after A had "
+                   "used token 5\n");
+
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "B works 8000 =1\n"
+                   "B works 8100 =2\n"
+                   "violations 30000 => 8000 rising tokens: B took over with token 1 after A had "
+                   "used token 5\n"
+                   "story 8200 => [...]8000 B has got token 1 after A had used token 5\n"
+                   "late 30000\n");
+
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "A works 5100 =1\n"
+                   "violations 30000 => 5100 rising tokens: A went on with token 1 after it had "
+                   "used token 5\n");
+
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "B works 6000 =9\n"
+                   "A exits 7000\n"
+                   "A works 9000 =7\n"
+                   "violations 30000 => 9000 rising tokens: A took over with token 7 after B had "
+                   "used token 9\n");
+}
+
+TEST(late_work_is_no_new_holder_and_excuses_no_overlap) {
+    begin_service(false, 0);
+    STORY(service,
+          "A works 0..5000/100 =5\n"
+          "A pauses 5050\n"
+          "B works 8000..20000/100 =6\n"
+          "A resumes 10000\n"
+          "A works 10050 =5\n"
+          "violations 30000\n"
+          "late 30000 => A worked with token 5 after B had used token 6: the resource must refuse "
+          "that work\n"
+          "story 11000 => [...]10050 the resource must refuse A's work with token 5 after B had "
+          "used token 6[...]\n"
+          "A works 10150..29000/100 =5\n"
+          "violations 30000 => 11050 single leader: A and B work at once for more than 1.00 s\n");
+
+    begin_service(true, 0);
+    STORY(service, "A begins 0 =1\n"
+                   "A pauses 5000\n"
+                   "B begins 8000 =2\n"
+                   "late 9000\n"
+                   "A resumes 10000\n"
+                   "A ends 10200\n"
+                   "violations 30000\n"
+                   "late 30000 => A worked with token 1 [...]\n");
+}
+
+TEST(a_holder_that_was_held_up_before_its_first_line_is_only_late) {
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "C works 9000..12000/100 =7\n"
+                   "B works 11050 =6\n"
+                   "violations 30000\n"
+                   "late 30000 => B worked with token 6 after C had used token 7[...]\n");
+
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "B pauses 6000\n"
+                   "C works 9000..12000/100 =7\n"
+                   "B resumes 13000\n"
+                   "B works 13050..19000/100 =6\n"
+                   "violations 30000\n");
+}
+
+TEST(a_copy_that_takes_the_work_over_with_an_old_token_fails) {
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "B works 6000..9000/100 =6\n"
+                   "A works 15000..19000/100 =5\n"
+                   "violations 30000 => 16700 rising tokens: A took over with token 5 after B had "
+                   "used token 6\n");
+}
+
+static bool needs_fencing(void) {
+    const struct work *work = &system_state(&monitor.state)->work;
+    play(MS(30000));
+    return work_needs_fencing(work, &work->worst);
+}
+
+TEST(fencing_is_not_advised_if_there_is_a_token_or_different_jobs_may_have_met) {
+    begin_service(true, 0);
+    STORY(service, "A begins 2000\nA pauses 5000\nB begins 8000\nA resumes 9000\nA ends 9200\n");
+    assert_true(needs_fencing());
+
+    system_setup(&header)->groups.has_token = true;
+    assert_false(needs_fencing());
+
+    system_setup(&header)->groups.has_token = false;
+    STORY(service, "B begins 0\nB ends 200\n");
+    assert_false(needs_fencing());
+}
+
 /* ---- against a second reading ---- */
 
 /* Copies work in random stretches, with a line every 100 ms and long breaks, so that the truth is
@@ -411,7 +577,7 @@ TEST(the_numbers_are_those_of_the_stretches) {
             for (long until; from < END_MS - 12000;
                  from = until + 100 * (7 + (long)rng_below(&rng, 120))) {
                 until = from + 100 * (from == 0 ? 35 : 10 + (long)rng_below(&rng, 60));
-                add_work(node, WORK_PIECE, text_temp("%ld..%ld/100", from, until), "");
+                add_work(node, WORK_PIECE, text_temp("%ld..%ld/100", from, until), "", "");
                 for (long ms = from; ms < until; ms++)
                     working[ms]++;
                 add_own(SYSTEM_EVENT_EXIT, node, MS(until + 1));

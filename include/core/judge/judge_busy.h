@@ -25,8 +25,7 @@ enum overdue {
     OVERDUE_FIRST_LEADER,
     OVERDUE_OUTAGE,
     OVERDUE_OVERLAP,     /* two nodes claim to lead */
-    OVERDUE_SPLIT_BRAIN, /* two are seen to act */
-    OVERDUE_SPLIT_TOTAL, /* likewise, but all such times are added up */
+    OVERDUE_SPLIT_TOTAL, /* two are seen to act, and all such times are added up */
 };
 
 /* A failure that hangs on what did or did not happen within a span of time. */
@@ -34,6 +33,7 @@ struct timed_failure {
     struct main_failure failure;
     struct missed_limit miss;
     enum overdue overdue;
+    int64_t uncounted_us; /* of a total: what it was before the limit began to count */
 };
 
 /* An empty span: no waiting can explain the failure. */

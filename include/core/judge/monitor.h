@@ -50,7 +50,7 @@ struct monitor {
     int64_t gave_up_us;          /* the time of that note */
     struct node_set damaged;     /* they may exit over their disks; the subject's judges set it */
     int64_t excused_us; /* likewise: downtime until then does not count against its limit */
-    OWN_ROOM(768);      /* for the subject's judges */
+    OWN_ROOM(1024);     /* for the subject's judges */
     struct state state; /* after all events so far */
 
     /* The rest belongs to the judges. */

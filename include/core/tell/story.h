@@ -255,7 +255,7 @@ struct story {
     struct node_set voters;    /* as last told; empty: all */
     struct node_set bad_disks; /* slow, failing or hung */
     struct story_node node[NODES_MAX];
-    OWN_ROOM(16);
+    OWN_ROOM(32);
 };
 
 /* Starts a story without steps. */

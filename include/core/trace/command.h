@@ -213,6 +213,12 @@ static inline bool command_heals_all(const struct command *command) {
 static inline bool command_disturbs(const struct command *command) {
     return !command_has(command, IS_PASSIVE);
 }
+/* Does it end a fault, as `heal` and `delay 0` do? */
+bool command_is_repair(const struct command *command);
+/* Does it begin one? */
+static inline bool command_is_fault(const struct command *command) {
+    return command_disturbs(command) && !command_is_repair(command);
+}
 /* Does this kind of command use `from` and `to`? */
 bool command_affects_links(const struct command *command);
 /* Does a command on a link act in both of its directions? */

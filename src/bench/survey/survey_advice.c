@@ -1,7 +1,7 @@
 /* Chooses from the evidence of a trial what to tell the author of the service.
  *
- * We see a service's lines, its
- * exits and its sockets, but not its lock.  So where two causes fit, both are named. */
+ * We see a service's lines, its exits and its sockets, but not its lock.  Each piece of advice
+ * stands under the condition that shows its reason, and where the run shows none there is none. */
 #include "bench/survey/survey_advice.h"
 
 #include <stddef.h>
@@ -15,13 +15,14 @@
 #include "core/base/time.h"
 #include "core/trace/command.h"
 #include "core/trace/summary.h"
+#include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 
 #define NOTABLE_US (2 * US_PER_S)  /* a cost from which on a row that passes gets a remark */
 #define WAIT_LAG_US (US_PER_S / 2) /* the end of a wait is noticed within this time */
 enum { EXITS_NOTABLE = 3 };
 
-#define CHECK_ADVICE "check the lock before each batch, and stop working when that fails"
+#define LEASE_ADVICE "give the lock a lease, and let the waiting copies ask for it again"
 #define TIMEOUT_ADVICE "give the client a timeout below the lease"
 
 static struct short_text seconds(int64_t us) {
@@ -92,63 +93,61 @@ static void add_wait(struct advice_wait wait, struct advice *out) {
 
 /* ---- failures ---- */
 
-/* Adds why the old holder of an overlap went on, and returns what to change. */
-static const char *explain_overlap(const struct service_trial *trial,
-                                   const struct work_overlap *overlap, struct advice *out) {
+/* Has the fault kept this copy from the store or from renewing, while it was the holder? */
+static bool has_struck(const struct service_trial *trial, uint8_t node) {
+    return node == trial->failover.old_holder &&
+           trial->fault->survey->course != COURSE_STANDBY_AWAY;
+}
+
+/* Adds why the old holder of an overlap went on, and what to change. */
+static void explain_overlap(const struct service_trial *trial, const struct work_overlap *overlap,
+                            struct advice *out) {
     const char *old = node_name(overlap->old_holder);
     const int64_t told_us = trial->work.copy[overlap->old_holder].told_us;
+    const bool has_told = told_us > trial->began_us[TRIAL_FAULT];
+    const bool goes_on = trial->summary.goes_on[SUMMARY_SPLIT_BRAIN] &&
+                         overlap->number == trial->work.lock[overlap->lock].overlap.number;
     const struct advice_wait wait =
         wait_within(trial, set_of(overlap->old_holder), overlap->from_us, overlap->until_us);
 
-    if (told_us > trial->began_us[TRIAL_FAULT] && overlap->until_us - told_us > NOTABLE_US &&
-        !trial->work.is_belief) {
+    if (has_told && overlap->until_us - told_us > NOTABLE_US && !trial->work.is_belief) {
         text_addf(&out->remarks, "%s worked on after a line that matches --ends\n", old);
-        return "stop the work itself when the lock is lost";
-    }
-
-    if (trial->summary.goes_on[SUMMARY_SPLIT_BRAIN] && !wait.goes_on) {
-        text_addf(&out->remarks, "%s never noticed that it had lost the lock, or ignored it\n",
-                  old);
-        return CHECK_ADVICE;
-    }
-
-    if (overlap->after_pause)
-        return CHECK_ADVICE;
-
-    if (wait.node != NODE_NONE) {
+        advise(out, "stop the work itself when the lock is lost");
+    } else if (wait.goes_on || (wait.node != NODE_NONE && !goes_on && !overlap->after_pause)) {
         add_wait(wait, out);
-        return TIMEOUT_ADVICE
-            ", counting the time between two renewals, and stop working when one fails";
+        advise(out, TIMEOUT_ADVICE
+               ", counting the time between two renewals, and stop working when one fails");
+    } else if (!trial->is_store_wiped && !trial->has_store_moved) {
+        /* Such a store might have confirmed the lock to both copies. */
+        if (goes_on && !has_told && overlap->length_us > NOTABLE_US)
+            text_addf(&out->remarks, "%s never noticed that it had lost the lock, or ignored it\n",
+                      old);
+        advise(out, "check the lock before each batch, and stop working when that fails");
     }
-
-    if (trial->has_store_moved) {
-        text_add(&out->remarks, "the store had changed its leader, and one that replicates "
-                                "asynchronously can then give a lock out twice\n");
-        return "keep the lock in a store with consensus, such as etcd, or send a fencing token "
-               "with each write";
-    }
-
-    if (trial->is_store_wiped)
-        text_add(&out->remarks, "the store had lost the lock with its data, which a holder learns "
-                                "only when it asks the store\n");
-    return CHECK_ADVICE;
 }
 
 static void describe_split_brain(const struct service_trial *trial, struct advice *out) {
-    const struct work_cost cost = work_cost(&trial->work, measured_us(trial));
-    const bool goes_on = trial->summary.goes_on[SUMMARY_SPLIT_BRAIN];
-    const struct work_overlap *overlap = goes_on ? &cost.latest : &cost.worst;
+    const struct work *work = &trial->work;
+    const struct work_cost cost = work_cost(work, measured_us(trial));
+    const struct work_overlap *overlap = &cost.worst;
+    const bool is_main_part = 2 * overlap->length_us >= cost.split_us;
 
-    work_describe_overlap(&trial->work, overlap, &out->reason);
+    if (is_main_part)
+        work_describe_overlap(work, overlap, &out->reason);
+    else
+        text_addf(&out->reason, "copies worked at once %u times, for %s in all",
+                  (unsigned)work->overlap_count, seconds(cost.split_us).data);
+
     if (overlap->from_us < trial->began_us[TRIAL_FAULT]) {
         text_add(&out->reason, ", before any fault");
         advise(out, "see that each copy has the lock before it works");
         return;
     }
 
-    if (!work_overlap_is_late_batch(overlap))
-        advise(out, explain_overlap(trial, overlap, out));
-    if (overlap->after_pause && !goes_on)
+    if (is_main_part && has_struck(trial, overlap->old_holder) &&
+        !work_has_breaks(work, overlap->lock) && !work_overlap_is_late_batch(overlap))
+        explain_overlap(trial, overlap, out);
+    if (work_needs_fencing(work, overlap) && !trial->summary.goes_on[SUMMARY_SPLIT_BRAIN])
         advise(out, WORK_FENCING_ADVICE);
 }
 
@@ -166,8 +165,8 @@ static void describe_no_failover(const struct service_trial *trial, struct advic
                                 "as its connection, which a power loss does not close\n");
         advise(out,
                "give the lock a lease, or let the store end silent connections (TCP keepalive)");
-    } else {
-        advise(out, "give the lock a lease, and let the waiting copies ask for it again");
+    } else if (trial->times->lease_us == 0) {
+        advise(out, LEASE_ADVICE);
     }
 
     advise(out, PATIENCE_ADVICE);
@@ -182,13 +181,9 @@ static void describe_nobody(const struct service_trial *trial, struct advice *ou
     if (wait.node != NODE_NONE) {
         add_wait(wait, out);
         advise(out, TIMEOUT_ADVICE);
-    } else if (trial->has_store_moved) {
-        text_add(&out->remarks, "the store had changed its leader\n");
-        advise(out, "see that the client knows all of the store's nodes (STORE_HOSTS), and asks "
-                    "for the lock again");
-    } else {
-        advise(out, "give the lock a lease that cannot grow, and after an error connect and ask "
-                    "again, or exit");
+    } else if (trial->is_store_wiped) {
+        advise(out, "let the service create anew what it keeps in the store, such as a schedule or "
+                    "a session");
     }
 
     if (trial->exits >= EXITS_NOTABLE)
@@ -202,21 +197,19 @@ static void describe_no_successor(const struct service_trial *trial, struct advi
     if (step->new_holder != NODE_NONE) {
         text_addf(&out->reason, "%s took over in the last step, but then the work stopped",
                   node_name(step->new_holder));
-        advise(out, "look at its log in the kept folder");
         return;
     }
 
     text_addf(&out->reason, "no copy took over within %s when %s was crashed in the last step",
               seconds(trial_stage_us(trial, TRIAL_LAST_STEP)).data, node_name(step->old_holder));
-    advise(out, "give the wait for the lock a timeout, and then connect and ask again");
 
     if (trial->known_us > 0)
         text_addf(
             &out->remarks,
             "earlier takeovers took at most %s, so the waiting copies seem to compete no longer\n",
             seconds(trial->known_us).data);
-    else
-        advise(out, "give the lock a lease");
+    else if (!trial->is_store_wiped)
+        advise(out, LEASE_ADVICE);
 
     advise(out, PATIENCE_ADVICE);
 }
@@ -224,8 +217,6 @@ static void describe_no_successor(const struct service_trial *trial, struct advi
 static void describe_two_successors(const struct service_trial *trial, struct advice *out) {
     text_addf(&out->reason, "%s worked at once when %s was crashed in the last step",
               short_names(trial->last_overlap.nodes).data, node_name(trial->last_step.old_holder));
-    text_add(&out->remarks, "a waiting copy may have lost its session unnoticed\n");
-    advise(out, CHECK_ADVICE);
 }
 
 static void describe_long_outage(const struct service_trial *trial, struct advice *out) {
@@ -238,7 +229,8 @@ static void describe_long_outage(const struct service_trial *trial, struct advic
     if (wait.node != NODE_NONE) {
         add_wait(wait, out);
         advise(out, TIMEOUT_ADVICE);
-    } else {
+    } else if (trial_shows_lease(trial->fault) && trial->failover.new_holder != NODE_NONE &&
+               trial->failover.took_us > trial->times->max_downtime_us) {
         advise(out, "shorten the lease, or the pause between two tries to get the lock");
     }
 }
@@ -282,8 +274,14 @@ static void add_slow_return(const struct service_trial *trial, struct work_gap o
               seconds(outage.from_us + outage.length_us - repaired_us(trial)).data);
     add_wait(wait, out);
     advise(out, "give the client a timeout, since TCP tries less and less often");
-    advise(out, "if the lock belongs to a connection, let the store end silent ones, too (TCP "
-                "keepalive), or the lock outlives the client's timeout");
+}
+
+/* Has the handover after SIGTERM cost downtime, and taken about as long as that after a crash? */
+static bool is_shutdown_like_crash(const struct service_trial *trial) {
+    return trial->fault->survey->course == COURSE_HOLDER_DOWN &&
+           trial->began_with == COMMAND_SHUTDOWN && trial->failover.new_holder != NODE_NONE &&
+           trial->outage.length_us >= NOTABLE_US &&
+           trial->failover.took_us >= trial->last_step.took_us / 2;
 }
 
 static void describe_pass(const struct service_trial *trial, struct advice *out) {
@@ -291,13 +289,11 @@ static void describe_pass(const struct service_trial *trial, struct advice *out)
     if (cost.worst.number > 0) {
         work_describe_overlap(&trial->work, &cost.worst, &out->remarks);
         text_add(&out->remarks, cost.worst.after_pause ? "\n" : ", which --overlap allows\n");
-        if (cost.worst.after_pause)
+        if (work_needs_fencing(&trial->work, &cost.worst))
             advise(out, WORK_FENCING_ADVICE);
     }
 
-    if (trial->fault->survey->course == COURSE_HOLDER_DOWN &&
-        trial->began_with == COMMAND_SHUTDOWN && trial->failover.new_holder != NODE_NONE &&
-        trial->failover.took_us >= NOTABLE_US)
+    if (is_shutdown_like_crash(trial))
         advise(out, "for a quicker handover, see that the service releases the lock on SIGTERM");
 
     add_slow_return(trial, cost.longest, out);
@@ -306,6 +302,37 @@ static void describe_pass(const struct service_trial *trial, struct advice *out)
 }
 
 /* ---- all of it ---- */
+
+static void describe_tokens(const struct system_state *ended, struct advice *out) {
+    tokens_describe_wrong(&ended->tokens, &ended->work,
+                          out->reason.length > 0 ? &out->remarks : &out->reason);
+    text_add_char(&out->remarks, '\n');
+    tokens_describe_late(&ended->tokens, &ended->work, &out->remarks);
+    text_add_char(&out->remarks, '\n');
+}
+
+/* Tells what had happened to the store in a trial that fails. */
+static void describe_store(const struct service_trial *trial, const struct system_state *ended,
+                           struct advice *out) {
+    const bool has_lost_writes = ended->writes.lost > 0;
+    if (trial->is_store_wiped)
+        text_add(&out->remarks, "the store had lost all its data\n");
+    else if (trial->has_store_moved)
+        text_add(&out->remarks, "the store had changed its leader\n");
+
+    if (ended->tokens.wrong.number > 0 && (trial->is_store_wiped || has_lost_writes))
+        advise(out, "take the tokens from a counter that outlasts a loss of the store's data");
+    if (trial->failure == TRIAL_SPLIT_BRAIN && trial->has_store_moved && has_lost_writes &&
+        !trial->is_store_wiped)
+        advise(out, "keep the lock in a store whose failover loses no writes, such as etcd");
+}
+
+void advice_describe_end(const struct service_trial *trial, const struct system_state *ended,
+                         struct advice *out) {
+    describe_tokens(ended, out);
+    if (out->reason.length > 0)
+        describe_store(trial, ended, out);
+}
 
 void advice_describe(const struct service_trial *trial, struct advice *out) {
     static void (*const describers[])(const struct service_trial *, struct advice *) = {

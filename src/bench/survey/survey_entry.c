@@ -175,8 +175,10 @@ static void tell_system(const struct campaign_run *run, struct entry *entry, str
 
 /* ---- a service ---- */
 
-static void tell_service(const struct service_trial *trial, struct entry *entry,
+static void tell_service(const struct campaign_run *run, struct entry *entry,
                          struct advice *words) {
+    const struct survey_row *row = run->own;
+    const struct service_trial *trial = &row->trial;
     const struct trial_takeover *step = &trial->last_step;
     if (step->old_holder != NODE_NONE)
         entry->figure[SURVEY_SUCCESSORS] =
@@ -194,6 +196,7 @@ static void tell_service(const struct service_trial *trial, struct entry *entry,
     else
         advice_describe(trial, words);
 
+    advice_describe_end(trial, system_state(&run->result.account), words);
     if (entry->cause == CAUSE_BUSY_MACHINE && words->reason.length > 0)
         text_add(&words->reason, ", but waiting for a core can explain that");
 }
@@ -214,7 +217,7 @@ static void tell_run(const struct campaign_run *run, struct entry *entry, struct
     if (!survey_row_is_of_service(row))
         tell_system(run, entry, words);
     else if (row->trial.stage == TRIAL_OVER)
-        tell_service(&row->trial, entry, words);
+        tell_service(run, entry, words);
 
     if (entry->cause == CAUSE_GAVE_UP)
         text_add(&words->remedies, PATIENCE_ADVICE "\n");

@@ -113,12 +113,10 @@ static void follow_trouble(struct timed_failure *self, const struct state *state
         if (!miss->has_ended)
             note_trouble(miss, state->now_us, now.are_rivals);
         break;
-    case OVERDUE_SPLIT_BRAIN:
-        if (now.last_harm_from_us <= miss->until_us)
-            note_trouble(miss, now.last_harm_until_us, is_split(state));
-        break;
     case OVERDUE_SPLIT_TOTAL:
-        note_trouble(miss, miss->from_us + summary_of(state, state->now_us).split_brain_us,
+        note_trouble(miss,
+                     miss->from_us + summary_of(state, state->now_us).split_brain_us -
+                         self->uncounted_us,
                      is_split(state));
         break;
     }
@@ -190,8 +188,7 @@ bool judge_busy_event(struct monitor *monitor, const struct event *event) {
     }
 
     /* What a later fault adds to an outage says nothing about an earlier deadline. */
-    const bool is_fault = event->kind == EVENT_COMMAND && command_disturbs(&event->command) &&
-                          !command_has(&event->command, ENDS_FAULT);
+    const bool is_fault = event->kind == EVENT_COMMAND && command_is_fault(&event->command);
     for (struct timed_failure *timed = self->timed; timed < self->timed + self->count; timed++) {
         follow_trouble(timed, &monitor->state);
         if (is_fault && timed->overdue == OVERDUE_OUTAGE && !limits_downtime(&timed->failure))

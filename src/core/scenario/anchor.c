@@ -14,21 +14,6 @@
 #include "core/trace/state.h"
 #include "core/trace/voters.h"
 
-static bool is_repair(const struct command *command, const struct unresolved *words) {
-    const bool is_nil = command_amount(command) == 0 && words->delay.amount == 0;
-    switch (command_info_of(command)->shape) {
-    case SHAPE_DURATION:
-    case SHAPE_PERCENT:
-    case SHAPE_DRIFT:
-    case SHAPE_CLOCK:
-        return is_nil;
-    case SHAPE_DISK:
-        return is_nil && !command->fails && !command->hangs && command->delay_us == 0;
-    default:
-        return command_has(command, ENDS_FAULT);
-    }
-}
-
 /* Do `leader`, `follower` and `store leader` mean whom an earlier fault has struck?  They do in a
  * repair, in a command that completes a `revive`, and in the `wipe` of `kill leader`, `wipe
  * leader`, `revive leader`. */
@@ -38,7 +23,7 @@ static bool refers_back(const struct anchor *self, const struct command *command
     if (info->completes_revive != NULL)
         return self->has_revived && info->completes_revive(command);
     if (command->kind != COMMAND_WIPE)
-        return is_repair(command, words);
+        return command_is_repair(command) && words->delay.amount == 0;
 
     struct node_set struck = SET_EMPTY;
     if (who_uses(words, 1u << WHO_LEADER))

@@ -65,6 +65,21 @@ int64_t command_amount(const struct command *command) {
     return shape == SHAPE_DURATION ? command->delay_us : command->ppm;
 }
 
+bool command_is_repair(const struct command *command) {
+    const bool is_nil = command_amount(command) == 0;
+    switch (command_info_of(command)->shape) {
+    case SHAPE_DURATION:
+    case SHAPE_PERCENT:
+    case SHAPE_DRIFT:
+    case SHAPE_CLOCK:
+        return is_nil;
+    case SHAPE_DISK:
+        return is_nil && !command->fails && !command->hangs && command->delay_us == 0;
+    default:
+        return command_has(command, ENDS_FAULT);
+    }
+}
+
 int64_t command_clock_offset_us(const struct command *command, int64_t offset_us) {
     if (command->step_us == 0)
         return 0;

@@ -10,3 +10,4 @@ extern const struct property_info system_properties[], service_properties[];
 #define PROPERTY_R1 property_by_name("fresh-reads")
 #define PROPERTY_W2 property_by_name("store-durability")
 #define PROPERTY_A1 property_by_name("application")
+#define PROPERTY_T1 property_by_name("rising-tokens")

@@ -14,6 +14,7 @@
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/packet_rules.h"
 #include "systems/subject/trace/stale.h"
+#include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/writes.h"
@@ -45,6 +46,7 @@ struct system_state {
     struct last_call last_call;
     struct app app;
     struct work work; /* with has_work */
+    struct tokens tokens;
 };
 OWN_FITS(struct system_state, struct state);
 #define system_state(state) OWN_DATA(struct system_state, state)

@@ -17,6 +17,8 @@
 #include "core/base/time.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
+#include "core/trace/overlap_sum.h"
+#include "systems/subject/trace/setup.h"
 
 enum { WORK_LOCKS_MAX = 8 };
 #define WORK_OVERLAP_US US_PER_S /* the default of --overlap */
@@ -73,6 +75,7 @@ struct work_lock {
     int64_t downtime_us, split_us;
     struct work_gap longest, last; /* of those that have ended */
     struct work_overlap overlap;   /* the latest */
+    struct overlap_sum sum;        /* that it belongs to */
     struct work_stretch {
         int64_t first_us, last_us; /* of this copy's latest stretch of work */
         int64_t held_us;           /* since when it may take the lock for its own */
@@ -99,6 +102,8 @@ struct work {
     bool is_belief;        /* --begins and --ends, not --works */
     int64_t given_idle_us; /* --set idle; 0: it is learnt */
     int64_t ready_us;      /* TIME_NEVER until the run is ready */
+    int64_t fault_us;      /* when the last fault began, or 0 */
+    struct pattern_groups groups;
     struct node_set awake;
     struct work_copy copy[NODES_MAX];
     uint32_t overlap_count;
@@ -129,6 +134,8 @@ struct node_set work_all_workers(const struct work *self, int64_t now_us);
 struct node_set work_split_at(const struct work *self, int64_t now_us);
 /* The latest overlap under the lock of this number, summed up to now_us. */
 struct work_overlap work_overlap_at(const struct work *self, uint8_t number, int64_t now_us);
+/* Likewise the sum that it belongs to. */
+struct overlap_sum work_sum_at(const struct work *self, uint8_t number, int64_t now_us);
 
 /* What a run has cost up to a time.  With several locks, each total is that of the worst. */
 struct work_cost {
@@ -156,7 +163,11 @@ void work_overlap_describe(const struct work_overlap *self, const char *lock, bo
                            struct text *out);
 /* Adds " under the lock `NAME`", unless the name is "". */
 void work_add_lock(const char *name, struct text *out);
-/* What to do about work that a pause has made late; a whole sentence. */
+/* Does the service do its work under this lock in separate jobs, with breaks between them? */
+bool work_has_breaks(const struct work *self, uint8_t lock);
+/* Does the overlap show that the service needs a fencing token, and has none? */
+bool work_needs_fencing(const struct work *self, const struct work_overlap *overlap);
+/* What to say then; a whole sentence. */
 #define WORK_FENCING_ADVICE                                                                        \
     "No lock can stop work that is under way: send a fencing token with each write, and let the "  \
     "resource refuse old ones."

@@ -1,4 +1,4 @@
-/* Judges S2 (single leader) by the work: two nodes work at once for at most --overlap. */
+/* Judges the work: its overlaps add up to at most --overlap, and its tokens rise. */
 #include "systems/subject/judge/judge_work.h"
 
 #include "core/base/node.h"
@@ -19,6 +19,7 @@
 #include "systems/subject/judge/judges.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
+#include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/judge/judge_writes.h"
 #include "systems/subject/judge/properties.h"
@@ -29,23 +30,38 @@ static int64_t limit_us(const struct monitor *monitor) {
     return given_us > 0 ? given_us : WORK_OVERLAP_US;
 }
 
-static bool is_reported(const struct monitor *monitor, const struct work_overlap *overlap) {
-    return overlap->number <= system_monitor(monitor)->reported_overlap[overlap->lock];
+/* Has the latest overlap under this lock, or its sum, failed the run already? */
+static bool is_reported(const struct monitor *monitor, uint8_t lock,
+                        const struct overlap_sum *sum) {
+    const struct reported_sum *last = &system_monitor(monitor)->reported_sum[lock];
+    return last->overlap == system_state(&monitor->state)->work.lock[lock].overlap.number ||
+           (last->overlap > 0 && last->fault_us == sum->fault_us);
 }
 
-static void judge_overlap(struct monitor *monitor, const struct work_overlap *overlap) {
+static void judge_overlaps(struct monitor *monitor, uint8_t lock, int64_t known_us) {
+    const struct work *work = &system_state(&monitor->state)->work;
+    const struct work_overlap overlap = work_overlap_at(work, lock, known_us);
+    const struct overlap_sum sum = work_sum_at(work, lock, known_us);
     const bool any_fails = limit_us(monitor) == OVERLAP_ANY_US;
-    if (is_reported(monitor, overlap) || (!any_fails && overlap->length_us <= limit_us(monitor)))
+    const int64_t deadline_us =
+        overlap.from_us + (any_fails ? 0 : time_max(limit_us(monitor) - sum.earlier_us, 0));
+    if (is_reported(monitor, lock, &sum))
         return;
+    if (!any_fails && overlap_sum_us(&sum) <= limit_us(monitor)) {
+        (void)violations_is_overdue(&monitor->found, deadline_us + WORK_LAG_US);
+        return;
+    }
 
-    const char *lock = system_state(&monitor->state)->work.lock[overlap->lock].name;
-    const int64_t deadline_us = overlap->from_us + (any_fails ? 0 : limit_us(monitor));
     struct text text = violations_add_overdue(&monitor->found, deadline_us, PROPERTY_S2,
-                                              "%s work at once", short_names(overlap->nodes).data);
-    work_add_lock(lock, &text);
+                                              "%s work at once", short_names(overlap.nodes).data);
+    work_add_lock(work->lock[lock].name, &text);
     if (!any_fails)
-        text_addf(&text, " for more than %s", short_time(limit_us(monitor)).data);
-    system_monitor(monitor)->reported_overlap[overlap->lock] = overlap->number;
+        text_addf(&text, "%s more than %s", sum.earlier_us > 0 ? OVERLAP_SUM_WORDS : " for",
+                  short_time(limit_us(monitor)).data);
+
+    struct system_monitor *own = system_monitor(monitor);
+    own->reported_sum[lock] = (struct reported_sum){ overlap.number, sum.fault_us };
+    own->uncounted_us = work_cost_of_lock(work, lock, known_us).split_us - overlap_sum_us(&sum);
 }
 
 void judge_work_overlaps(struct monitor *monitor, int64_t now_us) {
@@ -54,15 +70,21 @@ void judge_work_overlaps(struct monitor *monitor, int64_t now_us) {
     if (work->ready_us == TIME_NEVER || work->overlap_count == 0)
         return;
 
-    judge_overlap(monitor, &work->worst);
-    for (uint8_t lock = 0; lock < work->lock_count; lock++) {
-        /* The line that has ended a belief in time may not have become an event yet. */
-        const struct work_overlap overlap = work_overlap_at(work, lock, now_us - WORK_LAG_US);
-        judge_overlap(monitor, &overlap);
-        if (!is_reported(monitor, &overlap))
-            (void)violations_is_overdue(&monitor->found,
-                                        overlap.from_us + limit_us(monitor) + WORK_LAG_US);
-    }
+    /* The line that has ended a belief in time may not have become an event yet. */
+    for (uint8_t lock = 0; lock < work->lock_count; lock++)
+        judge_overlaps(monitor, lock, now_us - WORK_LAG_US);
+}
+
+void judge_tokens(struct monitor *monitor, const struct event *event, enum property property) {
+    const struct system_state *state = system_state(&monitor->state);
+    uint32_t *reported = &system_monitor(monitor)->reported_token;
+    if (monitor_is_comment(event) || state->work.ready_us == TIME_NEVER ||
+        state->tokens.wrong.number == *reported)
+        return;
+
+    struct text text = violations_add(&monitor->found, property, "%s", "");
+    tokens_describe_wrong(&state->tokens, &state->work, &text);
+    *reported = state->tokens.wrong.number;
 }
 
 void judge_work_begin(struct monitor *monitor) {
@@ -101,7 +123,10 @@ struct timed_failure judge_work_span(const struct monitor *monitor, const struct
     if (limit_us(monitor) == OVERLAP_ANY_US)
         return TIMED_FAILURE_CERTAIN;
 
-    return judge_busy_missed(limit_us(monitor), event_violated_us(violation), OVERDUE_SPLIT_BRAIN);
+    struct timed_failure failure =
+        judge_busy_missed(limit_us(monitor), event_violated_us(violation), OVERDUE_SPLIT_TOTAL);
+    failure.uncounted_us = system_monitor(monitor)->uncounted_us;
+    return failure;
 }
 
 /* ---- at the end of a run ---- */
@@ -115,7 +140,8 @@ int64_t judge_work_open_us(const struct monitor *monitor, int64_t asked_us) {
 
     for (uint8_t lock = 0; lock < work->lock_count; lock++) {
         const struct work_overlap *overlap = &work->lock[lock].overlap;
-        if (!is_reported(monitor, overlap) && overlap->from_us <= asked_us)
+        const struct overlap_sum sum = work_sum_at(work, lock, monitor->state.now_us);
+        if (!is_reported(monitor, lock, &sum) && overlap->from_us <= asked_us)
             open_us = time_max(open_us, overlap->from_us + limit_us(monitor) +
                                             work_idle_us(work, lock) + 2 * WORK_LAG_US);
     }
@@ -142,6 +168,8 @@ static bool describe_breach(enum property property, const struct summary *summar
                             struct text *out) {
     if (property == PROPERTY_S2)
         text_addf(out, "%s worked at once", short_names(summary->split_nodes).data);
+    else if (property == PROPERTY_T1)
+        text_add(out, TOKENS_BREACH);
     else if (property == PROPERTY_W2)
         text_add(out, "the store lost more acknowledged writes than --max-lost allows");
     else

@@ -56,6 +56,8 @@ static void after(struct monitor *monitor, const struct event *event) {
     judge_programs_event(monitor, event);
     if (!monitor_is_comment(event))
         judge_work_overlaps(monitor, event->t_us);
+    if (system_setup(&monitor->header)->groups.has_token)
+        judge_tokens(monitor, event, PROPERTY_T1);
     if (system_event_kind(event) == SYSTEM_EVENT_ACKNOWLEDGED && goes_by_writers(monitor))
         judge_writers(monitor);
 }
@@ -236,6 +238,8 @@ static bool describe_breach(enum property property, const struct summary *summar
         text_add(out, "acknowledged writes were lost");
     else if (property == PROPERTY_A1)
         judge_app_describe(&summary->app, out);
+    else if (property == PROPERTY_T1)
+        text_add(out, TOKENS_BREACH);
     else if (property == PROPERTY_R1)
         text_add(out, "reads were stale for longer than the limit");
     else

@@ -25,7 +25,13 @@ struct system_monitor {
 
     uint64_t long_app_outage, overdue_app_outage; /* the numbers of the last that were reported */
 
-    uint32_t reported_overlap[WORK_LOCKS_MAX]; /* the number of the last one of each lock */
+    /* For each lock, the last sum of overlaps that was reported. */
+    struct reported_sum {
+        uint32_t overlap; /* the number of the one with which it passed the limit; 0: none */
+        int64_t fault_us;
+    } reported_sum[WORK_LOCKS_MAX];
+    int64_t uncounted_us;    /* the split brain before the last of these sums */
+    uint32_t reported_token; /* the number of the last wrong one */
 };
 OWN_FITS(struct system_monitor, struct monitor);
 #define system_monitor(monitor) OWN_DATA(struct system_monitor, monitor)

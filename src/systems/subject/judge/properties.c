@@ -3,6 +3,7 @@
 
 #include "core/trace/property.h"
 #include "systems/subject/judge/judge_app.h"
+#include "systems/subject/judge/judge_work.h"
 #include "systems/subject/judge/judge_writes.h"
 
 const struct property_info system_properties[] = {
@@ -18,6 +19,9 @@ const struct property_info system_properties[] = {
 };
 
 const struct property_info service_properties[] = {
+    { "T1", "rising-tokens", "rising tokens", "token did not rise",
+      "with a group `token`: a new holder's fencing token is higher than all before it",
+      IS_SAFETY | ON_REQUEST, judge_tokens },
     { "W2", "store-durability", "store durability", "store loses writes",
       "with `max-lost`: the store of a service loses no more acknowledged writes than that",
       IS_SAFETY | ON_REQUEST | GUARDS_DATA, judge_durability },

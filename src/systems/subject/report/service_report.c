@@ -1,6 +1,7 @@
 /* A service is measured by the work of its copies.  Their roles only lag behind that. */
 #include "systems/subject/report/service_report.h"
 
+#include <inttypes.h>
 #include <stdbool.h>
 #include <stdint.h>
 
@@ -24,6 +25,7 @@
 #include "systems/subject/trace/client_summary.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
+#include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/report/configuration_report.h"
 #include "systems/subject/trace/work_stretches.h"
@@ -79,7 +81,8 @@ static const char *precision(const struct system_setup *setup) {
 static void explain_settings(const char *meaning[]) {
     meaning[SETTING_NODES] = "The number of copies of the service. They are called A, B and so on.";
     meaning[SETTING_PROGRAM] = "The command that each copy ran.";
-    meaning[SETTING_OVERLAP] = "The test fails if two copies work at once for longer than this.";
+    meaning[SETTING_OVERLAP] = "The test fails if two copies work at once for longer than this, in "
+                               "all, from one fault to the next.";
     meaning[SETTING_RECOVER] = "The test fails if no copy works this long after the last fault.";
     meaning[SETTING_STABLE] =
         "The test fails if a working copy that reaches the store does not stay.";
@@ -196,6 +199,11 @@ static const struct work *work_of(const struct ended_run *run) {
     return &state->work;
 }
 
+static const struct tokens *tokens_of(const struct ended_run *run) {
+    const struct system_state *state = run->own_state;
+    return &state->tokens;
+}
+
 /* Tells of the worst overlap, however short it was, and what was judged. */
 static void describe_result(const struct ended_run *run, struct text *remarks,
                             struct text *details) {
@@ -209,14 +217,35 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
     summary_describe_mishaps(run->store, "in the store, ", remarks);
 
     if (worst.number > 0) {
+        if (work->overlap_count > 1)
+            text_addf(remarks, "In the longest of %" PRIu32 " overlaps, ", work->overlap_count);
         work_describe_overlap(work, &worst, remarks);
         text_add(remarks,
                  run->exit == EXIT_HOLDS ? ". To fail on that, give --overlap 0.\n" : ".\n");
     }
-    if (worst.after_pause)
+    if (work_needs_fencing(work, &worst))
         text_add(remarks, WORK_FENCING_ADVICE "\n");
 
+    tokens_describe_late(tokens_of(run), work, remarks);
+    text_add(remarks, tokens_of(run)->late.number > 0 ? ".\n" : "");
     work_describe_measure(work, remarks);
+}
+
+/* Tokens are strings, since not every reader of JSON has numbers of 64 bits. */
+static void write_clash(const char *key, const struct token_clash *clash, const struct work *work,
+                        struct writer *out) {
+    if (clash->number == 0)
+        return;
+
+    writer_begin(out, key, '{');
+    writer_put(out, "count", (int64_t)clash->number);
+    writer_put(out, "t_us", clash->t_us);
+    writer_put(out, "lock", work->lock[clash->lock].name);
+    writer_put(out, "node", node_name(clash->node));
+    writer_put(out, "token", text_temp("%" PRIu64, clash->token));
+    writer_put(out, "earlier_node", node_name(clash->earlier_node));
+    writer_put(out, "earlier_token", text_temp("%" PRIu64, clash->earlier_token));
+    writer_end(out);
 }
 
 static void write_locks(const struct work *work, int64_t end_us, struct writer *out) {
@@ -245,6 +274,8 @@ void service_report_write_work(const struct ended_run *run, struct writer *out) 
     else
         write_locks(work, run->end_us, out);
 
+    write_clash("wrong_token", &tokens_of(run)->wrong, work, out);
+    write_clash("late_token", &tokens_of(run)->late, work, out);
     writer_put(out, "overlaps", (int64_t)work->overlap_count);
     if (worst.number > 0) {
         struct text words = text_local(400);

@@ -32,6 +32,7 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/report/configuration_report.h"
+#include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 
@@ -132,7 +133,8 @@ static void rephrase_for_work(const struct system_setup *setup, struct report_ph
     meaning[SETTING_BEGINS] = "With such a line, a node began to work as the leader.";
     meaning[SETTING_ENDS] = "With such a line, a node ended its work.";
     meaning[SETTING_IDLE] = "A node without a line of work for this long had stopped working.";
-    meaning[SETTING_OVERLAP] = "The test fails if two nodes work at once for longer than this.";
+    meaning[SETTING_OVERLAP] = "The test fails if two nodes work at once for longer than this, in "
+                               "all, from one fault to the next.";
     phrases->check[PROPERTY_S2] = "two nodes do not work at once for longer than --overlap";
 
     if (setup->has_roles_by_work)
@@ -321,6 +323,11 @@ static void explain(const struct ended_run *run, struct text *out) {
         work_describe_overlap(&state->work, &worst, out);
         text_add(out, run->exit == EXIT_HOLDS ? ", which --overlap allows\n" : "\n");
     }
+
+    tokens_describe_wrong(&state->tokens, &state->work, out);
+    text_add_char(out, '\n');
+    tokens_describe_late(&state->tokens, &state->work, out);
+    text_add_char(out, '\n');
 }
 
 static const char *remedy_for_overlap(const struct work_overlap *overlap) {

@@ -354,6 +354,9 @@ const char *system_condition_unsuitable(const struct condition *condition,
     if (judge == &app_judge || condition_property(condition) == PROPERTY_A1)
         return setup->has_app ? NULL : NO_APP;
 
+    if (condition_property(condition) == PROPERTY_T1)
+        return setup->groups.has_token ? NULL
+                                       : "this property is checked only with a group `token`";
     if (condition_property(condition) == PROPERTY_W2)
         return header_limits_losses(run) ? NULL : "this property is checked only with `max-lost`";
 

@@ -192,6 +192,12 @@ const struct story_info system_steps[] = {
     [ROW(UNANSWERED)] = { "unanswered", "‖", STORY_STYLE_WARN, 0, .describe = add_unanswered },
     [ROW(STORE_LEAD)] = { "leads-store", "·", STORY_STYLE_FOLLOWER, IS_CONTEXT,
                           .brief = "$ leads the store" },
+    [ROW(LATE_TOKEN)] = { "late-token", "!", STORY_STYLE_WARN, IS_CONTEXT | IS_QUOTATION,
+                          .brief = "$'s token is old",
+                          .full = "the resource must refuse $'s work with %" },
+    [ROW(WRONG_TOKEN)] = { "wrong-token", "✗", STORY_STYLE_BAD,
+                           IS_CONTEXT | IS_ALARMING | IS_QUOTATION, .brief = "$'s token is wrong",
+                           .full = "$ has got %" },
 };
 #undef ROW
 

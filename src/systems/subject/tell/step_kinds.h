@@ -29,6 +29,8 @@ enum {
     SYSTEM_STEP_EXITED,  /* `amount` is the status, `text` its last words */
     SYSTEM_STEP_UNANSWERED, /* `amount` is the wait in microseconds, once it is over */
     SYSTEM_STEP_STORE_LEAD,
+    SYSTEM_STEP_LATE_TOKEN, /* here and in the next, `text` is that of token_clash_describe() */
+    SYSTEM_STEP_WRONG_TOKEN,
 };
 extern const struct story_info system_steps[];
 

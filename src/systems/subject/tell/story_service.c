@@ -16,16 +16,18 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "core/trace/voters.h"
+#include "systems/subject/judge/properties.h"
 #include "systems/subject/tell/step_kinds.h"
 #include "systems/subject/tell/story_system.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/state.h"
+#include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 
 /* What has got a step already. */
 struct told_work {
-    uint32_t overlap;  /* the number of the last one */
-    int64_t outage_us; /* when the last one began */
+    uint32_t overlap, late_token, wrong_token; /* the number of the last one */
+    int64_t outage_us;                         /* when the last one began */
 };
 OWN_FITS(struct told_work, struct story);
 #define told_work(story) OWN_DATA(struct told_work, story)
@@ -60,11 +62,6 @@ static void rest_on_work(const struct story *self, struct story_step *step,
 
 /* ---- lines ---- */
 
-/* Does the service do its work in separate jobs, of which no single one is news? */
-static bool has_jobs(const struct work *work, uint8_t lock) {
-    return work->is_belief && lock < work->lock_count && work->lock[lock].gaps > 0;
-}
-
 /* Is it news that a copy works?  That an old holder does so beside the new one is told as an
  * overlap. */
 static bool begins_to_work(const struct story *self, const struct state *before,
@@ -82,7 +79,7 @@ static bool begins_to_work(const struct story *self, const struct state *before,
         before->node[event->node].paused || !work->lock[lock].is_learnt)
         return false;
     if (set_is_empty(workers))
-        return ends_gap || (!self->over && !has_jobs(work, lock));
+        return ends_gap || (!self->over && !work_has_breaks(work, lock));
 
     const bool has_held = !own->is_closed && own->last_us >= work->copy[event->node].started_us;
     return !has_held && (!self->over || work->is_belief);
@@ -101,7 +98,7 @@ static void on_work(struct story *self, const struct state *before, const struct
 
     /* Only the first such line after some work says that the copy has stopped. */
     const struct work_copy *copy = &work->copy[event->node];
-    if (copy->worked_us > copy->told_us && !self->over && !has_jobs(work, 0) &&
+    if (copy->worked_us > copy->told_us && !self->over && !work_has_breaks(work, 0) &&
         steps_find(self, STORY_STEP_DOWN, event->node, true) == NULL)
         steps_quote(
             add_work(self, before, STORY_STEP_DOWN, system_event(event)->printed_us, event->node),
@@ -158,10 +155,11 @@ bool service_story_event(struct story *self, const struct state *before,
     if (!system_state(before)->has_roles_by_work)
         return system_story_event(self, before, event);
 
-    if (event->kind == EVENT_VIOLATION && event->property != PROPERTY_S2)
+    if (event->kind == EVENT_VIOLATION && event->property != PROPERTY_S2 &&
+        event->property != PROPERTY_T1)
         return system_story_event(self, before, event);
     if (event->kind == EVENT_VIOLATION)
-        (void)service_story_time(self, before, event->t_us); /* its overlap has a step */
+        (void)service_story_time(self, before, event->t_us); /* its overlap or token has a step */
 
     if (system_state(before)->is_store)
         system_story_cause(self, before, event);
@@ -210,6 +208,19 @@ static void tell_overlap(struct story *self, const struct state *state,
         step->who = overlap->nodes;
         step->amount = work->is_belief ? time_max(overlap->length_us, 1) : overlap->length_us;
     }
+}
+
+static void tell_token(struct story *self, const struct state *state, int kind,
+                       const struct token_clash *clash, uint32_t *told) {
+    if (clash->number == *told)
+        return;
+
+    struct text words = text_local(STORY_TEXT_BYTES);
+    struct story_step *step = add_work(self, state, kind, clash->t_us, clash->node);
+    token_clash_describe(clash, &words);
+    steps_quote(step, words.data);
+    rest_on_work(self, step, set_with(set_of(clash->node), clash->earlier_node));
+    *told = clash->number;
 }
 
 static void tell_outage(struct story *self, const struct state *state,
@@ -279,6 +290,10 @@ bool service_story_time(struct story *self, const struct state *state, int64_t n
         if (overlap.number > 0)
             tell_overlap(self, state, &overlap);
     }
+
+    const struct tokens *tokens = &system_state(state)->tokens;
+    tell_token(self, state, SYSTEM_STEP_LATE_TOKEN, &tokens->late, &told_work(self)->late_token);
+    tell_token(self, state, SYSTEM_STEP_WRONG_TOKEN, &tokens->wrong, &told_work(self)->wrong_token);
 
     if (system_state(state)->has_roles_by_work)
         tell_progress(self, state, now_us);

@@ -22,6 +22,7 @@
 #include "core/trace/state.h"
 #include "core/trace/summary.h"
 #include "core/trace/voters.h"
+#include "systems/subject/judge/properties.h"
 #include "systems/subject/tell/why_system.h"
 #include "systems/subject/tell/work_log.h"
 #include "systems/subject/trace/events.h"
@@ -334,7 +335,7 @@ static void add_overlap(const struct state *state, const struct work_overlap *ov
     struct text words = text_local(WHY_TEXT_BYTES);
     work_describe_overlap(&system_state(state)->work, overlap, &words);
     why_fact(out, "overlap", "%s (from %s on)", words.data, words_moment(overlap->from_us).data);
-    if (overlap->after_pause)
+    if (work_needs_fencing(&system_state(state)->work, overlap))
         why_so(out, "%s", WORK_FENCING_ADVICE);
 }
 
@@ -462,7 +463,10 @@ static void explain_violation(const struct state *state, const struct event *eve
     if (event->property == PROPERTY_S2) {
         if (cost.latest.number != 0)
             add_overlap(state, &cost.latest, out);
-        why_so(out, "two copies may not work under one lock for longer than --overlap");
+        why_so(out, "two copies may not work under one lock for longer than --overlap, in all, "
+                    "from one fault to the next");
+    } else if (event->property == PROPERTY_T1) {
+        why_so(out, "a resource tells the new holder from the old ones only by its higher token");
     } else {
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             const struct phrase obstacle = obstacle_of(state, node, event->t_us);

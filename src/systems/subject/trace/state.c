@@ -20,6 +20,7 @@
 #include "systems/subject/trace/packet_rules.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/stale.h"
+#include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/work_summary.h"
 #include "systems/subject/trace/writes.h"
@@ -144,6 +145,7 @@ static void fold_work(struct state *state, const struct event *event) {
     struct work *work = &system_state(state)->work;
     const uint32_t known = work->overlap_count;
     work_event(work, event);
+    tokens_event(&system_state(state)->tokens, work, event);
 
     for (uint8_t lock = 0; lock < work->lock_count && work->is_election; lock++) {
         struct work_overlap *overlap = &work->lock[lock].overlap;

@@ -32,6 +32,7 @@ void work_init(struct work *self, const struct trace_header *header) {
     self->is_belief = system_setup(header)->works[0] == '\0';
     self->given_idle_us = system_setup(header)->idle_us;
     self->is_election = !programs_are_service(&header->programs);
+    self->groups = system_setup(header)->groups;
     self->ready_us = TIME_NEVER;
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         self->copy[i] = (struct work_copy){ .worked_us = TIME_PAST,
@@ -149,15 +150,18 @@ static void begin_overlap(struct work *self, struct work_lock *lock, uint8_t one
         .from_us = from_us,
         .until_us = from_us,
     };
+    overlap_sum_next(&lock->sum);
 }
 
 /* Lets the latest overlap last until until_us, and counts the time from from_us on. */
-static void extend_overlap(struct work_lock *lock, int64_t from_us, int64_t until_us) {
+static void extend_overlap(const struct work *self, struct work_lock *lock, int64_t from_us,
+                           int64_t until_us) {
     struct work_overlap *overlap = &lock->overlap;
     const int64_t more_us = time_max(until_us - time_max(from_us, overlap->until_us), 0);
     overlap->length_us += more_us;
     overlap->until_us = time_max(overlap->until_us, until_us);
     lock->split_us += more_us;
+    overlap_sum_extend(&lock->sum, overlap->length_us, overlap->until_us, self->fault_us);
 }
 
 /* Returns how long after the latest overlap its old holder works again at from_us, while `steady`
@@ -198,7 +202,7 @@ static void add_overlap(struct work *self, struct work_lock *lock, uint8_t stead
         overlap->slow_gap_us = gap_us;
     }
 
-    extend_overlap(lock, from_us, until_us);
+    extend_overlap(self, lock, from_us, until_us);
     keep_worst(&self->worst, overlap);
 }
 
@@ -258,7 +262,7 @@ static void pass_time(const struct work *self, struct work_lock *lock, int64_t t
     if (!set_is_empty(working))
         lock->last_us = lock->clock_us;
     if (leaders_are_several(working))
-        extend_overlap(lock, lock->overlap.until_us, lock->clock_us);
+        extend_overlap(self, lock, lock->overlap.until_us, lock->clock_us);
 }
 
 /* A copy that did not count as working does so from now on, beside `others`. */
@@ -443,6 +447,9 @@ static void on_own_event(struct work *self, const struct event *event) {
 }
 
 void work_event(struct work *self, const struct event *event) {
+    if (event->kind == EVENT_COMMAND && command_is_fault(&event->command))
+        self->fault_us = event->t_us;
+
     if (event->kind == EVENT_READY) {
         self->ready_us = event->t_us;
         for (uint8_t i = 0; i < self->lock_count; i++)
@@ -521,6 +528,21 @@ struct work_overlap work_overlap_at(const struct work *self, uint8_t number, int
     struct work_lock lock = self->lock[number];
     pass_time(self, &lock, now_us);
     return lock.overlap;
+}
+
+struct overlap_sum work_sum_at(const struct work *self, uint8_t number, int64_t now_us) {
+    struct work_lock lock = self->lock[number];
+    pass_time(self, &lock, now_us);
+    return lock.sum;
+}
+
+bool work_has_breaks(const struct work *self, uint8_t lock) {
+    return self->is_belief && lock < self->lock_count && self->lock[lock].gaps > 0;
+}
+
+bool work_needs_fencing(const struct work *self, const struct work_overlap *overlap) {
+    const bool may_be_two_jobs = work_has_breaks(self, overlap->lock) && !self->groups.has_job;
+    return overlap->after_pause && !self->groups.has_token && !may_be_two_jobs;
 }
 
 /* Adds a lock that has been summed up to the cost of all. */

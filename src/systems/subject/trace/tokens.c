@@ -1,0 +1,181 @@
+/* Tells a new holder with a wrong token from an old one whose work is late. */
+#include "systems/subject/trace/tokens.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/work.h"
+
+/* A copy that works alone for so much longer than the idle time has taken over. */
+#define TAKEOVER_US US_PER_S
+
+/* Makes a copy's token the latest clash of its kind. */
+static void note_clash(struct token_clash *latest, const struct tokens *self, uint8_t number,
+                       uint8_t node, int64_t t_us) {
+    const struct token_lock *lock = &self->lock[number];
+    *latest = (struct token_clash){
+        .number = latest->number + 1,
+        .lock = number,
+        .node = node,
+        .earlier_node = lock->holder,
+        .token = lock->copy[node].token,
+        .earlier_token = lock->highest,
+        .t_us = t_us,
+    };
+}
+
+static void note_wrong(struct tokens *self, uint8_t number, uint8_t node, int64_t t_us) {
+    struct token_copy *copy = &self->lock[number].copy[node];
+    if (!copy->is_wrong)
+        note_clash(&self->wrong, self, number, node, t_us);
+    copy->is_wrong = true;
+}
+
+/* The copy is at work at t_us, with the token of its last line. */
+static void on_work(struct tokens *self, const struct work *work, uint8_t number, uint8_t node,
+                    int64_t t_us) {
+    struct token_lock *lock = &self->lock[number];
+    struct token_copy *copy = &lock->copy[node];
+    if (lock->worker != node)
+        lock->alone_us = t_us;
+    lock->worker = node;
+    if (!copy->has_token || copy->token == lock->highest || copy->is_wrong)
+        return;
+
+    if (!copy->is_late)
+        note_clash(&self->late, self, number, node, t_us);
+    copy->is_late = true;
+
+    /* Jobs run side by side, so one that outlasts the others takes nothing over. */
+    if (copy->has_returned && !(work->is_belief && work->groups.has_job) &&
+        t_us - lock->alone_us > work_idle_us(work, number) + TAKEOVER_US)
+        note_wrong(self, number, node, t_us);
+}
+
+/* Can the copy have got this token at a time when it was the highest? */
+static bool can_be_late(const struct token_lock *lock, uint8_t node, uint64_t token,
+                        bool is_same_process) {
+    const struct token_copy *copy = &lock->copy[node];
+    if (is_same_process && token <= copy->token)
+        return token == copy->token;
+
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (lock->copy[i].has_token && lock->copy[i].token == token)
+            return false;
+    }
+
+    return token > copy->floor && token < lock->highest;
+}
+
+static void take_highest(struct token_lock *lock, uint8_t node, uint64_t token, int64_t t_us) {
+    for (uint8_t i = 0; i < NODES_MAX && !lock->has_token; i++)
+        lock->copy[i].floor = token;
+
+    lock->has_token = true;
+    lock->highest = token;
+    lock->holder = node;
+    lock->worker = node;
+    lock->copy[node] = (struct token_copy){
+        .token = token, .floor = lock->copy[node].floor, .line_us = t_us, .has_token = true
+    };
+}
+
+static void on_token(struct tokens *self, const struct work *work, uint8_t number, uint8_t node,
+                     uint64_t token, int64_t t_us) {
+    struct token_lock *lock = &self->lock[number];
+    struct token_copy *copy = &lock->copy[node];
+    const struct work_copy *process = &work->copy[node];
+    if (!lock->has_token || token > lock->highest ||
+        (token == lock->highest && node == lock->holder)) {
+        take_highest(lock, node, token, t_us);
+        return;
+    }
+
+    /* The last line of a process may become an event after the start of the next. */
+    if (t_us < process->started_us)
+        return;
+
+    const bool is_same_process = copy->has_token && copy->line_us >= process->started_us;
+    const bool is_wrong = !can_be_late(lock, node, token, is_same_process);
+    const int64_t idle_us = work_idle_us(work, number);
+    if (!is_same_process || t_us - copy->line_us > idle_us) {
+        copy->has_returned = t_us - idle_us > process->resumed_us;
+        lock->alone_us = t_us;
+    }
+
+    copy->has_token = true;
+    copy->token = token;
+    copy->line_us = t_us;
+    if (is_wrong)
+        note_wrong(self, number, node, t_us);
+    on_work(self, work, number, node, t_us);
+}
+
+static void on_line(struct tokens *self, const struct work *work, const struct event *event) {
+    const char *digits = work_line(event)->token;
+    const uint8_t number = work_find_lock(work, event->own_name);
+    uint64_t token;
+    if (system_event(event)->work_kind != WORK_ENDS && number < work->lock_count &&
+        text_parse_uint(digits, strlen(digits), &token))
+        on_token(self, work, number, event->node, token,
+                 time_min(system_event(event)->printed_us, event->t_us));
+}
+
+/* With --begins, a copy works without further lines. */
+static void follow_beliefs(struct tokens *self, const struct work *work, uint8_t number,
+                           int64_t t_us) {
+    const struct node_set workers = work_workers(work, number, t_us);
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (set_has(workers, node))
+            on_work(self, work, number, node, t_us);
+    }
+}
+
+void tokens_event(struct tokens *self, const struct work *work, const struct event *event) {
+    if (!work->groups.has_token || event->node >= NODES_MAX)
+        return;
+    if (system_event_kind(event) == SYSTEM_EVENT_WORK)
+        on_line(self, work, event);
+
+    for (uint8_t i = 0; i < work->lock_count; i++) {
+        if (event->kind == EVENT_START || system_event_kind(event) == SYSTEM_EVENT_EXIT)
+            self->lock[i].copy[event->node].floor = self->lock[i].highest;
+        if (work->is_belief)
+            follow_beliefs(self, work, i, event->t_us);
+    }
+}
+
+/* ---- words ---- */
+
+void token_clash_describe(const struct token_clash *self, struct text *out) {
+    text_addf(out, "token %" PRIu64 " after %s had used token %" PRIu64, self->token,
+              self->earlier_node == self->node ? "it" : node_name(self->earlier_node),
+              self->earlier_token);
+}
+
+static void describe_clash(const struct token_clash *self, const char *verb,
+                           const struct work *work, struct text *out) {
+    text_addf(out, "%s %s with ", node_name(self->node), verb);
+    token_clash_describe(self, out);
+    work_add_lock(work->lock[self->lock].name, out);
+}
+
+void tokens_describe_wrong(const struct tokens *self, const struct work *work, struct text *out) {
+    const struct token_clash *wrong = &self->wrong;
+    if (wrong->number > 0)
+        describe_clash(wrong, wrong->node == wrong->earlier_node ? "went on" : "took over", work,
+                       out);
+}
+
+void tokens_describe_late(const struct tokens *self, const struct work *work, struct text *out) {
+    if (self->late.number == 0)
+        return;
+
+    describe_clash(&self->late, "worked", work, out);
+    text_add(out, ": the resource must refuse that work");
+}

@@ -1,0 +1,40 @@
+/* The named groups of --works, --begins and --ends. */
+#include "systems/workload/patterns.h"
+
+#include "unit/test.h"
+
+static const char *refusal(struct system_setup *setup) {
+    static struct err_info info;
+    return patterns_check(setup, &info) == ERR_USAGE ? info.text : "";
+}
+
+TEST(a_group_is_refused_unless_its_name_means_something_there) {
+    static struct system_setup all = { .begins = "(?<lock>.)(?P<job>.)(?<token>.)", .ends = "(x)" };
+    static struct system_setup other = { .works = "(?<tick>.)" };
+    static struct system_setup only_end = { .begins = "x", .ends = "(?<job>.)" };
+    static struct system_setup app = { .works = "(?<job>.)", .has_app = true };
+
+    EXPECT_TEXT(refusal(&all), "");
+    assert_true(all.groups.has_lock && all.groups.has_job && all.groups.has_token);
+    EXPECT_TEXT(refusal(&other),
+                "--works has a group `tick`[...]`lock`[...]`job`[...]`token`[...]");
+    EXPECT_TEXT(refusal(&only_end), "--ends has the group `job`, so --begins needs it[...]");
+    EXPECT_TEXT(refusal(&app), "with --app, [...]");
+}
+
+TEST(long_values_that_differ_only_at_their_end_stay_different) {
+    const char *const sources[PATTERN_KINDS] = { "no (?<job>x)|(?<lock>(?<job>.+))" };
+    struct patterns *patterns;
+    struct pattern_match one, other;
+    struct err_info info;
+    assert_int_equal(patterns_open(sources, &patterns, &info), ERR_NONE);
+
+    assert_true(patterns_match(patterns, "2027-01-02T03:04:05.678+00:00", &one));
+    assert_string_equal(one.line.job, "2027-01-02T03:04:05.678+00:00");
+
+    assert_true(patterns_match(patterns, text_temp("%040d%040d", 0, 1), &one));
+    assert_true(patterns_match(patterns, text_temp("%040d%040d", 0, 2), &other));
+    assert_string_not_equal(one.line.job, other.line.job);
+    assert_string_not_equal(one.lock, other.lock);
+    patterns_close(patterns);
+}
