@@ -18,6 +18,7 @@
 #include "core/scenario/player.h"
 #include "core/scenario/scenario.h"
 #include "core/trace/availability.h"
+#include "core/trace/busy.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/property.h"
@@ -25,6 +26,7 @@
 #include "core/trace/summary.h"
 #include "report/told_story.h"
 #include "runtime/io/interrupt.h"
+#include "runtime/program/answer.h"
 #include "runtime/session/engine.h"
 #include "runtime/session/session.h"
 #include "runtime/session/trace_file.h"
@@ -202,14 +204,27 @@ void run_result_of_monitor(const struct monitor *monitor, int64_t now_us, struct
     take_account(monitor, now_us, &out->account);
 }
 
+/* A cluster starts from time 0 on, and a program that is a node before that. */
+static bool was_too_busy_to_start(const struct run *self) {
+    const struct missed_limit miss = {
+        .from_us = self->spec->header.subject->has_start_up ? 0 : -ANSWER_INIT_NS / 1000,
+        .until_us = self->session.now_us,
+    };
+
+    return busy_explains(&self->session.monitor.state.busy, &miss);
+}
+
 static void conclude(struct run *self, enum err err, const struct err_info *info) {
     const struct run_spec *spec = self->spec;
     const struct monitor *monitor = &self->session.monitor;
     struct run_result *result = self->result;
 
     take_verdict(monitor, self->session.now_us, spec->required, result);
+    result->has_started &= err != ERR_NO_START;
     if (err == ERR_PIPE_CLOSED)
         self->is_interrupted = true;
+    else if (err == ERR_NO_START && was_too_busy_to_start(self))
+        add_error(result, ERR_BUSY, info);
     else if (err != ERR_NONE)
         add_error(result, err, info);
     if (self->is_interrupted)

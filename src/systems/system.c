@@ -200,7 +200,9 @@ static bool receive(struct system *self, uint8_t id) {
     }
 
     struct err_info info;
-    break_off(self, members_take_exit(&self->members, id, self->startup.is_ready, &info), &info);
+    break_off(self,
+              members_take_exit(&self->members, id, startup_is_under_way(&self->startup), &info),
+              &info);
     return false;
 }
 

@@ -168,4 +168,5 @@ bool process_trim_log(struct process *self) {
     return false;
 }
 void process_log(const struct process *self, struct text *path) {}
+void process_last_words(const struct process *self, struct text *out) {}
 void process_last_stderr(const struct process *self, struct text *out) {}

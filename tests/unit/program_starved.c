@@ -84,9 +84,11 @@ static enum err start_run(void) {
     struct sim *sim;
     header.engine = ENGINE_SIM;
     errors = 0;
-    assert_int_equal(lockstep_open(&header, "cat > /dev/null", the_launcher(), LOCKSTEP_PLAIN,
-                                   &sink, &sim, &info),
-                     ERR_NONE);
+    const enum err refusal = lockstep_open(&header, "cat > /dev/null", the_launcher(),
+                                           LOCKSTEP_PLAIN, &sink, &sim, &info);
+    if (refusal != ERR_NONE)
+        return refusal;
+
     while (sim->ring.err == ERR_NONE && sim_step(sim, 1000, &sink))
         continue;
 
@@ -103,8 +105,7 @@ TEST(a_run_that_cannot_give_a_program_its_time_blames_nobody) {
     assert_int_equal(err_exit_code(ERR_BUSY), EXIT_INCONCLUSIVE);
 
     the_launcher()->assumes_quiet = true;
-    assert_int_equal(start_run(), ERR_NONE);
-    assert_true(errors > 0);
+    assert_int_equal(start_run(), ERR_NO_START);
 }
 
 TEST(nor_does_a_check) {

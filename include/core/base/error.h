@@ -23,6 +23,7 @@ enum { EXIT_SIGNAL_BASE = 128 }; /* ended by signal n: 128 + n */
     X(ERR_NONE, EXIT_HOLDS, "no error")                                                            \
     X(ERR_USAGE, EXIT_USAGE, "bad usage")                                                          \
     X(ERR_TRACE, EXIT_USAGE, "bad trace")                                                          \
+    X(ERR_NO_START, EXIT_USAGE, "the nodes have not started")                                      \
     X(ERR_CUT_SHORT, EXIT_INCONCLUSIVE, "the trace was cut short")                                 \
     X(ERR_NOT_UNDERSTOOD, EXIT_INCONCLUSIVE, "the logs were not understood")                       \
     X(ERR_BUDGET, EXIT_INCONCLUSIVE, "budget exhausted")                                           \

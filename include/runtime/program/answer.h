@@ -35,6 +35,9 @@ enum answer_end {
 #define ANSWER_STEP_NS (2 * NS_PER_S)
 #define ANSWER_INIT_NS (10 * NS_PER_S)
 
+/* Does the launcher's owner want us to stop waiting, as after Ctrl-C? */
+bool answer_is_unwanted(const struct process *process);
+
 /* Tells the launcher's owner, once, that a program has written nothing for ANSWER_STEP_NS since
  * its `init`. */
 void answer_note_slow_init(struct launcher *launcher);

@@ -87,8 +87,8 @@ bool process_trim_log(struct process *self);
 /* Adds the last line of its stderr that is not blank.  It may stem from an earlier life. */
 void process_last_stderr(const struct process *self, struct text *out);
 
-/* Adds the last line of a text that is not blank. */
-void process_log_last_line(const char *log, size_t length, struct text *out);
+/* Adds the line of its stderr that says why its last life has failed (last_words.h). */
+void process_last_words(const struct process *self, struct text *out);
 
 /* Adds how it has ended, for example "signal 9 (Killed)", or "status 1; its last words:
  * KeyError: 'term' (raft.py, line 12)". */
@@ -126,9 +126,6 @@ void process_remove_folder(const struct process *self);
 /* Returns whether any process of the program's group runs or waits for a CPU or a disk, and sets
  * *used_ns to the CPU time of them all.  It is false without /proc. */
 bool process_is_busy(const struct process *self, int64_t *used_ns);
-
-/* The line of stderr that says why a program ended, and for Python where. */
-void process_log_exit_reason(const char *log, size_t length, struct text *out);
 
 /* Reads what /proc says about one process.  Returns false if there is no such process. */
 bool process_inspect(long pid, struct process_seen *out);

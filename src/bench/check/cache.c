@@ -20,6 +20,8 @@
 #include "core/trace/property.h"
 #include "core/trace/term.h"
 #include "runtime/program/answer.h"
+#include "runtime/program/contrast.h"
+#include "runtime/program/first_answer.h"
 #include "runtime/program/node_protocol.h"
 #include "runtime/program/process.h"
 #include "runtime/threads/buffer.h"
@@ -500,6 +502,10 @@ static void ask(struct cache *self, struct step *step, enum asking how) {
     /* The timeout for an `init` allows for the program's start. */
     step->end =
         read_answer(self, local->node, starts ? ANSWER_INIT_NS : ANSWER_STEP_NS, &step->answer);
+    if (step->input == INPUT_INIT + 1 && starts && self->err == ERR_NONE)
+        self->err =
+            first_answer_check(self->header, process, &step->answer, step->end, &self->info);
+
     /* Output that is left after the `state` breaks the protocol. */
     if (step->end == ANSWER_WHOLE && buffer_bytes(&process->output) > 0)
         step->end = ANSWER_EXTRA;
@@ -646,8 +652,8 @@ static uint16_t local_after(const struct cache *self, uint32_t step) {
 }
 
 /* Asks for step `number` again, as ask() does.  Returns true if the answer has the same effect
- * as before, or if there was an error.  Otherwise `gap`, unless it is NULL, gets the first line
- * in which the two answers differ. */
+ * as before, or if there was an error.  Otherwise `gap`, unless it is NULL, gets the first
+ * difference of the two answers. */
 static bool repeats(struct cache *self, uint32_t number, bool with_memory, struct memory_gap *gap) {
     const struct step *step = &self->step[number];
     struct step again = { .local = step->local, .now_ms = step->now_ms, .input = step->input };
@@ -669,15 +675,12 @@ static bool repeats(struct cache *self, uint32_t number, bool with_memory, struc
     else if ((self->config->properties >> PROPERTY_S2 & 1) != 0)
         same &= !again.leads || again.lease_ms <= 0; /* it has a lease only at another time */
 
-    for (int i = 0; i < 2 && !same && gap != NULL; i++) {
-        const struct step *one = i == 0 ? step : &again;
-        struct text text = text_in(gap->answer[i], sizeof gap->answer[i]);
-        size_t at = answer_difference(&step->answer, &again.answer), length;
-        const char *line;
-        if (answer_next(&one->answer, &at, &line, &length))
-            text_add_n(&text, line, length);
-        else
-            text_add(&text, one->exit != NULL ? one->exit : "nothing");
+    if (!same && gap != NULL) {
+        struct text text = text_in(gap->difference, sizeof gap->difference);
+        const char *exit = step->exit != NULL ? step->exit : again.exit;
+        contrast_answers(&step->answer, &again.answer, &text);
+        if (exit != NULL)
+            text_addf(&text, " (it ended with %s)", exit);
     }
 
     /* A process that has gone wrong would be blamed for the next question, too. */
@@ -713,7 +716,7 @@ bool cache_depends_on_seed(struct cache *self) {
     return !same;
 }
 
-bool cache_depends_on_real_time(struct cache *self) {
+bool cache_depends_on_real_time(struct cache *self, struct memory_gap *gap) {
     /* Waits for a second before the first wake that has changed nothing, and asks for all those
      * again.  A node that keeps a deadline by its own clock then answers otherwise. */
     bool waited = false;
@@ -727,7 +730,7 @@ bool cache_depends_on_real_time(struct cache *self) {
         if (!waited)
             (void)sys_poll(NULL, 0, NS_PER_S);
         waited = true;
-        if (!repeats(self, i, true, NULL))
+        if (!repeats(self, i, true, gap))
             return true;
     }
 

@@ -173,8 +173,8 @@ uint32_t cache_first_step(struct cache *self, uint8_t node);
 bool cache_depends_on_seed(struct cache *self);
 
 /* Would a wake that changes nothing do so when more real time has passed?  Takes a second if there
- * is such a wake. */
-bool cache_depends_on_real_time(struct cache *self);
+ * is such a wake.  If so, it sets gap->difference. */
+bool cache_depends_on_real_time(struct cache *self, struct memory_gap *gap);
 
 /* Returns whether the nodes answer as cached when they go on by themselves, without being given
  * their memory.  `path` has the steps of a counterexample, which are tried first.  If the result

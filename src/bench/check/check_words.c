@@ -97,6 +97,8 @@ static void describe_reason(const struct check *self, struct text *out) {
     case CHECK_DOUBTFUL:
         text_add(out, self->program.doubt == UNJUDGED_STILL ? "no node has led, but " : "");
         text_add(out, unjudged_reason(self->program.doubt));
+        if (self->program.doubt == UNJUDGED_UNREPEATABLE)
+            text_addf(out, ": %s the next time", self->program.gap.difference);
         break;
     case CHECK_REFUSED:
         text_addf(out, "%s", self->refusal.text);
@@ -132,9 +134,8 @@ static void add_finding(const struct check *self, struct text *out) {
 }
 
 static void add_memory_gap(const struct memory_gap *gap, struct text *out) {
-    text_addf(out, "with the memory   %s\n", gap->memory);
-    text_addf(out, "it answers        %s\n", gap->answer[0]);
-    text_addf(out, "but originally    %s\n", gap->answer[1]);
+    text_addf(out, "with the memory %s\n", gap->memory);
+    text_addf(out, "%s originally\n", gap->difference);
 
     if (gap->missing[0] != '\0')
         text_addf(out, "the memory seems to lack what it learned from %s\n", gap->missing);

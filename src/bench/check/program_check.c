@@ -765,7 +765,7 @@ static void verify_memory(struct explorer *self, const struct search_limits *lim
 static enum unjudged_reason excuse_no_leader(struct explorer *self) {
     if (self->check->method.timed || leads_within(self, self->path->state, LATE_WAKES))
         return UNJUDGED_BOUNDS;
-    if (cache_depends_on_real_time(&self->cache))
+    if (cache_depends_on_real_time(&self->cache, &self->check->gap))
         return UNJUDGED_UNREPEATABLE;
     return cache_depends_on_seed(&self->cache) ? UNJUDGED_STILL : UNJUDGED_NOT;
 }

@@ -21,7 +21,7 @@
 struct memory_gap {
     uint8_t node;
     char memory[300], input[EVENT_WORD_BYTES + 40];
-    char answer[2][400]; /* when given that memory, and when it had got there by itself */
+    char difference[400]; /* between its answers with that memory, and after getting there itself */
     char missing[EVENT_WORD_BYTES + 40]; /* the input from which it learned it; "": unknown */
 };
 
@@ -62,8 +62,8 @@ struct program_check {
 };
 
 /* Borrows command and launcher until program_check_close(), which is due even after an error.
- * Errors: ERR_USAGE (these programs cannot be explored), ERR_BUDGET, ERR_NO_MEMORY, and those of
- * process_start(). */
+ * Errors: ERR_USAGE (these programs cannot be explored), ERR_NO_START, ERR_BUDGET, ERR_NO_MEMORY,
+ * and those of process_start(). */
 enum err program_check_run(struct program_check *self, const char *command,
                            struct launcher *launcher, const struct search_limits *limits,
                            struct err_info *info);

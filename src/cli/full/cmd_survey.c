@@ -44,9 +44,10 @@ static const struct option_row survey_options[] = {
 
 static int make_header(const struct options *options, struct trace_header *out) {
     if (!systems_meant(&options->settings.programs))
-        return setup_refuse("survey: expected a real system (ringleader list systems), or --state "
-                            "COMMAND -- START (ringleader help systems), or a service with --store "
-                            "(ringleader help locks)");
+        return setup_refuse(
+            "survey: expected a real system (ringleader list systems), a server with --works "
+            "PATTERN or --state COMMAND (ringleader help systems), or a service with --store "
+            "(ringleader help locks); for a JSON node there is `ringleader test`");
 
     struct diagnostics wrong;
     (void)setup_header(&options->settings, NULL, NULL, out, &wrong);

@@ -76,8 +76,7 @@ void answer_note_slow_init(struct launcher *launcher) {
         slow_init();
 }
 
-/* Does the launcher's owner want us to stop waiting, as after Ctrl-C? */
-static bool gives_up(const struct process *process) {
+bool answer_is_unwanted(const struct process *process) {
     const struct launcher *launcher = process->launcher;
     return launcher != NULL && launcher->gives_up != NULL && launcher->gives_up();
 }
@@ -122,7 +121,7 @@ static enum answer_end read_lines(struct answer *self, struct process *process, 
         const int64_t left_ns = until_ns - sys_real_ns();
         if (process->no_memory)
             return ANSWER_NO_MEMORY;
-        if (left_ns <= 0 || gives_up(process))
+        if (left_ns <= 0 || answer_is_unwanted(process))
             return ANSWER_SILENT;
 
         (void)sys_poll(fds, count, time_min(left_ns, process->out < 0 ? ENDING_NS : LOOK_NS));
@@ -177,7 +176,7 @@ static enum answer_end read_slow_answer(struct answer *self, struct process *pro
 
         /* Even if it is over: the answer may have come while we ourselves waited for a core. */
         const enum answer_end end = read_lines(self, process, is_over ? 0 : LOOK_NS, skipped);
-        if (end != ANSWER_SILENT || gives_up(process))
+        if (end != ANSWER_SILENT || answer_is_unwanted(process))
             return end;
         if (!is_over)
             continue;
@@ -192,7 +191,7 @@ enum answer_end answer_read(struct answer *self, struct process *process, int64_
     self->lines.end = 0;
     self->count = 0;
     enum answer_end end = read_lines(self, process, LOOK_NS, &skipped);
-    if (end != ANSWER_SILENT || gives_up(process))
+    if (end != ANSWER_SILENT || answer_is_unwanted(process))
         return end;
 
     struct slow_wait wait = { .timeout_ns = 0 };

@@ -136,12 +136,8 @@ void host_report_answer(struct host *self, uint8_t node, enum answer_end end, in
                             " did not end its line with a newline within %d s", seconds);
     } else if (end == ANSWER_UNREADY ||
                (text_equal(program->asked, "init") && program->lines == 0)) {
-        host_report_mistake(
-            self, node, MISTAKE_SILENCE,
-            " did not answer \"init\" with \"init_ok\" within %d s: flush stdout after each "
-            "line (Python: print(..., flush=True); C: setvbuf(stdout, NULL, _IOLBF, 0)), "
-            "and do not read all of stdin first",
-            seconds);
+        host_report_mistake(self, node, MISTAKE_SILENCE,
+                            " did not answer \"init\" with \"init_ok\" within %d s", seconds);
     } else {
         host_report_mistake(self, node, MISTAKE_SILENCE,
                             " did not end its answer to \"%s\" with a \"state\" within %d s%s",

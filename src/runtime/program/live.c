@@ -24,6 +24,7 @@
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "runtime/program/answer.h"
+#include "runtime/program/first_answer.h"
 #include "runtime/program/host.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/node_protocol.h"
@@ -176,14 +177,35 @@ static void check_silence(struct live *self, uint8_t id) {
     }
 }
 
+/* Returns whether a program that has failed or ended never started, and if so ends the run.  No
+ * `state` need end its first answer, so that lasts until it gets or writes another line. */
+static bool ends_unstarted(struct live *self, uint8_t id) {
+    const struct live_node *node = &self->node[id];
+    const struct host_node *program = &self->host.node[id];
+    struct cluster *base = &self->base;
+    if (base->ring->node[id].lives > 1 || program->has_reported || program->owes > 1 ||
+        program->lines > (uint32_t)node->early.count)
+        return false;
+
+    const enum answer_end end = program->process.pid == 0 ? ANSWER_ENDED : node->end;
+    if (base->failure == ERR_NONE)
+        base->failure = first_answer_check(&self->host.header, &program->process, &node->early, end,
+                                           &base->failure_info);
+
+    base->broken |= base->failure != ERR_NONE;
+    return base->failure != ERR_NONE;
+}
+
 /* Ends a node's life, and reports why if its program has failed or ended by itself. */
 static void finish(struct live *self, uint8_t id) {
     const enum answer_end end = self->node[id].end;
     const int64_t answer_ns = end == ANSWER_UNREADY ? ANSWER_INIT_NS : ANSWER_STEP_NS;
     const int64_t timeout_ns = end == ANSWER_DEAF ? DEAF_NS : answer_ns;
     struct host *host = &self->host;
-    if (end == ANSWER_WHOLE && host->node[id].process.pid == 0)
+    if ((end == ANSWER_WHOLE || end == ANSWER_ENDED) && host->node[id].process.pid == 0) {
         host_ended(host, id, NULL);
+        return;
+    }
 
     if (end == ANSWER_UNREADY || end == ANSWER_SILENT || end == ANSWER_DEAF)
         host_missed_limit(host, timeout_ns * self->base.pacer.permille / NS_PER_MS);
@@ -210,8 +232,8 @@ static void read_early(struct live *self, uint8_t id) {
         case PROCESS_NOTHING:
             return;
         case PROCESS_ENDED:
-            node->ready = true;
-            return; /* reported when time begins */
+            node->end = ANSWER_ENDED;
+            return;
         case PROCESS_LONG:
             /* A chunk of an overlong line was thrown away; an endless one has to fail some time. */
             if (++node->long_chunks == LONG_CHUNKS_MAX)
@@ -258,6 +280,8 @@ static bool read_one(struct live *self, uint8_t id) {
     case PROCESS_NOTHING:
         return false;
     case PROCESS_ENDED:
+        if (ends_unstarted(self, id))
+            return false;
         finish(self, id);
         break;
     case PROCESS_LONG:
@@ -415,6 +439,14 @@ static bool begin(struct ring *ring) {
     struct live *self = live_of(ring);
     if (!cluster_begin_step(&self->base))
         return true; /* cluster_take() reports why */
+
+    for (uint8_t id = 0; id < ring->config.nodes; id++) {
+        if (has_failed(&self->node[id]) && ends_unstarted(self, id)) {
+            cluster_end_step(&self->base);
+            return true;
+        }
+    }
+
     self->started = all_ready(self);
 
     for (uint8_t id = 0; id < ring->config.nodes && self->started; id++) {

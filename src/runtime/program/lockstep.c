@@ -21,6 +21,8 @@
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "runtime/program/answer.h"
+#include "runtime/program/contrast.h"
+#include "runtime/program/first_answer.h"
 #include "runtime/program/host.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/node_protocol.h"
@@ -77,6 +79,18 @@ static bool ends_starved(struct host *host, uint8_t node, enum answer_end end) {
     return true;
 }
 
+/* Returns whether an answer shows that the program does not start, and if so ends the run. */
+static bool ends_unstarted(struct host *host, uint8_t node, const struct answer *answer,
+                           enum answer_end end) {
+    struct ring *ring = &host->sim.ring;
+    const bool is_first = ring->node[node].lives == 1 && host->node[node].lines == 0;
+    if (is_first && ring->err == ERR_NONE)
+        ring->err =
+            first_answer_check(&host->header, &host->node[node].process, answer, end, &ring->info);
+
+    return ring->err == ERR_NO_START;
+}
+
 /* ---- twins -------------------------------------------------------------------------- */
 
 /* Is called when a node has got a line.  Notes that its answer is due, records the line for the
@@ -120,18 +134,6 @@ static bool writes_more(const struct process *process) {
     return (fd.revents & POLLIN) != 0;
 }
 
-/* Returns the type of the answer's line at offset `at`, in quotes, for an error message. */
-static struct short_text type_at(const struct host *host, const struct answer *answer, size_t at) {
-    struct parsed_line parsed;
-    const char *line;
-    size_t length;
-    if (!answer_next(answer, &at, &line, &length))
-        return short_format("nothing");
-
-    (void)program_parse(&host->header, line, length, &parsed, NULL);
-    return short_format("\"%s\"", parsed.type[0] != '\0' ? parsed.type : "an invalid line");
-}
-
 /* Reports it as a mistake if a node's answer differs from that of its twin, and then ends the
  * twin. */
 static void compare_answers(struct lockstep *self, uint8_t node, const struct answer *own,
@@ -148,25 +150,14 @@ static void compare_answers(struct lockstep *self, uint8_t node, const struct an
         return;
     }
 
-    const struct short_text first = type_at(host, own, line_at);
-    const struct short_text second = type_at(host, twins, line_at);
-    const struct short_text when = short_time(host->sim.ring.now_us);
-    const char *another = text_equal(first.data, second.data) ? "another " : "";
-
-    if (host->node[node].memory != NULL) {
-        host_report_mistake(
-            host, node, MISTAKE_REPEAT,
-            " sent %s at %s, and %s%s when it went on from its \"memory\" alone: something "
-            "is missing there, or it uses its own clock or random numbers",
-            first.data, when.data, another, second.data);
-    } else {
-        host_report_mistake(
-            host, node, MISTAKE_REPEAT,
-            " is not repeatable: it sent %s at %s, and %s%s in a second run; does it use "
-            "its own clock, unseeded random numbers, or the order of a hash table?",
-            first.data, when.data, another, second.data);
-    }
-
+    struct text difference = text_local(EVENT_TEXT_BYTES);
+    contrast_answers(own, twins, &difference);
+    host_report_mistake(
+        host, node, MISTAKE_REPEAT, " is not repeatable: at %s, %s %s",
+        short_time(host->sim.ring.now_us).data, difference.data,
+        host->node[node].memory != NULL
+            ? "from its \"memory\" alone; is that incomplete, or is it a clock or chance?"
+            : "in a second run; is it a clock, chance, or the order of a hash table?");
     process_kill(&self->twin[node]);
 }
 
@@ -296,7 +287,8 @@ static void queue_answer(struct lockstep *self, uint8_t node) {
     const bool failed = (host->mistakes >> MISTAKE_SILENCE & 1) != 0;
     const enum answer_end end = answer_read(&queued.answer, &program->process,
                                             failed ? AFTER_SILENCE_NS : queued.timeout_ns);
-    if (ends_starved(host, node, end)) {
+    if (ends_starved(host, node, end) ||
+        (!failed && ends_unstarted(host, node, &queued.answer, end))) {
         answer_free(&queued.answer);
         return;
     }
@@ -336,7 +328,7 @@ static void queue_answer(struct lockstep *self, uint8_t node) {
  * line to the node, and when its disk is done. */
 static void on_answer(struct ring *ring, uint8_t node) {
     struct lockstep *self = (struct lockstep *)ring;
-    if (self->asked[node] && ring->err != ERR_BUSY)
+    if (self->asked[node] && ring->err != ERR_BUSY && ring->err != ERR_NO_START)
         queue_answer(self, node);
     self->asked[node] = false;
     carry_out(self, node);
@@ -452,13 +444,15 @@ enum err lockstep_open(const struct trace_header *header, const char *command,
     /* All start side by side, before any answer is read. */
     for (uint8_t node = 0; node < header->elect.nodes && begin_life(self, node); node++)
         continue;
-    const enum err err = ring->err;
-    if (err == ERR_NONE) {
+    if (ring->err == ERR_NONE) {
         sim_start(&self->host.sim, sink);
-        *out = &self->host.sim;
-        return ERR_NONE;
+        if (ring->err != ERR_NO_START) {
+            *out = &self->host.sim;
+            return ERR_NONE;
+        }
     }
 
+    const enum err err = ring->err;
     *info = ring->info;
     close_all(ring);
     free(self);

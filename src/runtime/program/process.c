@@ -22,6 +22,7 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "runtime/program/last_words.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/redact.h"
 #include "runtime/threads/buffer.h"
@@ -33,7 +34,8 @@ extern char **environ;
 
 enum {
     READ_BYTES = 16 * 1024,
-    TAIL_BYTES = 4096, /* of stderr, to find the last words in */
+    TAIL_BYTES = 4096,       /* of stderr, to find the last line in */
+    TRACE_BYTES = 256 << 10, /* likewise for the last words, which a long trace may follow */
     LOG_BYTES_MAX = 64 << 20,
 };
 
@@ -482,97 +484,66 @@ enum process_read process_read_line(struct process *self, const char **line, siz
 
 /* ---- its last words ----------------------------------------------------------------- */
 
-/* Copies the last line of log[0, *length) that is not blank to `out`, without blanks at its end,
- * and shortens *length to where it begins.  Returns false if there is none. */
-static bool previous_line(const char *log, size_t *length, char out[TAIL_BYTES]) {
-    size_t end = *length;
-    while (end > 0 && isspace((unsigned char)log[end - 1]))
-        end--;
-    for (*length = end; *length > 0 && log[*length - 1] != '\n';)
-        --*length;
-
-    snprintf(out, TAIL_BYTES, "%.*s", (int)(end - *length), log + *length);
-    return end > 0;
-}
-
-void process_log_last_line(const char *log, size_t length, struct text *out) {
-    char line[TAIL_BYTES];
-    if (previous_line(log, &length, line))
-        text_add(out, line);
-}
-
-void process_log_exit_reason(const char *log, size_t length, struct text *out) {
-    /* Python ends with the reason.  Java, Node.js and Rust add a stack trace or a note after it,
-     * and Go all its goroutines; those are skipped. */
-    enum { REASON_BYTES = 120 }; /* leaves space for the file and line */
-    char line[TAIL_BYTES];
-    size_t end = 0; /* of the line with the reason */
-    /* Go backwards; `after` is where the line ends.  The reason is the last line that is not a
-     * trailer, unless there is a panic of Go, which may stand further up. */
-    for (size_t at = length, after = length; previous_line(log, &at, line); after = at) {
-        const bool panic = text_starts(line, "panic: ") || text_starts(line, "fatal error: ");
-        const bool trailer = line[0] == ' ' || line[0] == '\t' || text_starts(line, "note: ") ||
-                             text_starts(line, "Node.js v") || text_starts(line, "exit status ");
-        if (panic || (end == 0 && !trailer))
-            end = after;
-        if (panic)
-            break;
-    }
-
-    if (end > 0)
-        length = end;
-    if (!previous_line(log, &length, line))
-        return;
-
-    struct text reason = text_local(REASON_BYTES);
-    text_add(&reason, line);
-    text_add(out, reason.data);
-    if (reason.cut)
-        text_add(out, "...");
-
-    /* `  File "/home/me/raft.py", line 12, in step`: the last one that is not in a library */
-    while (previous_line(log, &length, line)) {
-        char path[300], number[12];
-        if (sscanf(line, " File \"%299[^\"]\", line %11[0-9]", path, number) != 2)
-            continue;
-        /* Python writes names such as <string> or <frozen runpy> for code that has no file. */
-        if (path[0] == '<' || strstr(path, "/lib/python") != NULL)
-            continue;
-
-        const char *slash = strrchr(path, '/');
-        text_addf(out, " (%s, line %s)", slash != NULL ? slash + 1 : path, number);
-        return;
-    }
-}
-
-/* Reads the last TAIL_BYTES of the log, but nothing before from_byte.  Returns how many bytes it
- * got. */
-static size_t read_tail(const struct process *self, int64_t from_byte, char tail[TAIL_BYTES]) {
-    const int fd =
-        self->launcher != NULL ? open(path_of(self, ".log").at, O_RDONLY | O_CLOEXEC) : -1;
+/* Reads at most TAIL_BYTES of the log, and returns how many bytes it got. */
+static size_t read_log(const struct process *self, int64_t from_byte, char out[TAIL_BYTES]) {
+    const int fd = open(path_of(self, ".log").at, O_RDONLY | O_CLOEXEC);
     if (fd < 0)
         return 0;
 
-    const ssize_t length =
-        redact_pread(fd, tail, TAIL_BYTES, time_max(log_size(self) - TAIL_BYTES, from_byte));
+    const ssize_t length = redact_pread(fd, out, TAIL_BYTES, from_byte);
     close(fd);
     return length > 0 ? (size_t)length : 0;
 }
 
 void process_last_stderr(const struct process *self, struct text *out) {
+    if (self->launcher == NULL)
+        return;
+
     char tail[TAIL_BYTES];
-    process_log_last_line(tail, read_tail(self, 0, tail), out);
+    size_t end = read_log(self, time_max(log_size(self) - TAIL_BYTES, 0), tail);
+    while (end > 0 && isspace((unsigned char)tail[end - 1]))
+        end--;
+
+    const char *newline = memrchr(tail, '\n', end);
+    const char *line = newline != NULL ? newline + 1 : tail;
+    text_add_n(out, line, strnlen(line, (size_t)(tail + end - line)));
+}
+
+void process_last_words(const struct process *self, struct text *out) {
+    if (self->launcher == NULL)
+        return;
+
+    struct last_words words = { .since_error = 0 };
+    const int64_t size = log_size(self);
+    bool is_within_line = false;
+    for (int64_t at = time_max(size - TRACE_BYTES, self->log_begin); at < size;) {
+        char part[TAIL_BYTES];
+        size_t length = read_log(self, at, part);
+        if (length == 0)
+            break;
+
+        /* Take whole lines, and skip the rest of one that is longer than a part. */
+        const char *end = is_within_line ? memchr(part, '\n', length) : memrchr(part, '\n', length);
+        if (end != NULL)
+            length = (size_t)(end + 1 - part);
+        if (!is_within_line)
+            last_words_take(&words, part, length);
+        is_within_line = end == NULL;
+        at += (int64_t)length;
+    }
+
+    last_words_describe(&words, out);
 }
 
 void process_describe_exit(const struct process *self, struct text *out) {
-    char tail[TAIL_BYTES];
-    struct text reason = text_local(TAIL_BYTES);
+    enum { REASON_BYTES = 180 }; /* fits into an event, with the words before it */
+    struct text reason = text_local(REASON_BYTES);
     const int status = WEXITSTATUS(self->status);
     /* The ordinary signals have numbers below 32; a higher status is the program's own. */
     const bool by_shell =
         WIFEXITED(self->status) && status > SHELL_SIGNAL && status < SHELL_SIGNAL + 32;
     const int number = by_shell ? status - SHELL_SIGNAL : WTERMSIG(self->status);
-    process_log_exit_reason(tail, read_tail(self, self->log_begin, tail), &reason);
+    process_last_words(self, &reason);
 
     if (WIFSIGNALED(self->status) || by_shell) {
         text_addf(out, "signal %d (%s)", number, strsignal(number));

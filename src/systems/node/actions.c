@@ -222,7 +222,7 @@ static void on_fault_done(struct actions *self, uint8_t node, enum component whi
 static void on_exited(struct actions *self, uint8_t node, enum component which, long status) {
     struct event event = component_event(self, node, which, COMPONENT_EXITED);
     struct text words = text_local(EVENT_TEXT_BYTES);
-    process_last_stderr(&self->host->node[node].process, &words);
+    process_last_words(&self->host->node[node].process, &words);
 
     system_event(&event)->action_status = (uint32_t)status;
     emit(self, &event, words.data);

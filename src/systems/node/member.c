@@ -33,6 +33,7 @@
 #include "core/base/time.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
+#include "runtime/program/last_words.h"
 #include "runtime/program/process.h"
 #include "runtime/program/redact.h"
 #include "runtime/threads/buffer.h"
@@ -81,12 +82,12 @@ struct job {
     pid_t pid;     /* and its group; 0: it does not run */
     bool exited;   /* with `status`; its output may still be unread */
     int status;
-    bool is_silent;        /* a client owes an answer for too long, and ringleader knows */
-    bool has_output;       /* since it was started */
-    int64_t since_us;      /* it was started, got a request, wrote a line or ended */
-    struct process io;     /* only its pipes and their buffers */
-    struct process errors; /* see keeps_errors(): its stderr, which we copy to the log */
-    char last_error[200];  /* the last line of that since its last answer, or "" */
+    bool is_silent;               /* a client owes an answer for too long, and ringleader knows */
+    bool has_output;              /* since it was started */
+    int64_t since_us;             /* it was started, got a request, wrote a line or ended */
+    struct process io;            /* only its pipes and their buffers */
+    struct process errors;        /* see keeps_errors(): its stderr, which we copy to the log */
+    struct last_words last_words; /* of that, since its last answer */
 };
 
 struct member_process {
@@ -236,14 +237,24 @@ static void copy_error(struct job *job, const char *line, size_t length) {
     text_add_n(&whole, line, length);
     whole.data[whole.length] = '\n';
     (void)!write(STDERR_FILENO, whole.data, whole.length + 1);
-    if (length == 0)
-        return;
 
-    struct text last = text_in(job->last_error, sizeof job->last_error);
-    redact_add(&last, line, length);
+    struct text hidden = text_in(whole.data, whole.bytes);
+    redact_add(&hidden, line, length);
+    last_words_take(&job->last_words, hidden.data, hidden.length);
 }
 
-/* Copies what a job has printed to stderr into the log, and keeps its last line. */
+struct job_error {
+    char text[LAST_WORDS_LINE_BYTES];
+};
+
+static struct job_error last_error(const struct job *job) {
+    struct job_error error;
+    struct text text = text_in(error.text, sizeof error.text);
+    last_words_describe(&job->last_words, &text);
+    return error;
+}
+
+/* Copies what a job has printed to stderr into the log, and keeps its last words. */
 static void copy_errors(struct job *job) {
     enum { LINES_AT_ONCE = 1024 };
     const char *line;
@@ -268,8 +279,8 @@ static void copy_last_errors(struct job *job) {
 static void complain(const char *word, struct job *client, const char *how) {
     char words[300];
     copy_errors(client);
-    snprintf(words, sizeof words, "%.50s%s%.200s", how, client->last_error[0] != '\0' ? ": " : "",
-             client->last_error);
+    snprintf(words, sizeof words, "%.50s%s%.200s", how,
+             last_error(client).text[0] != '\0' ? ": " : "", last_error(client).text);
     report(word, words);
 }
 
@@ -329,7 +340,7 @@ static void end_job(struct member_process *self, enum member_job which) {
     if (keeps_errors(which))
         copy_last_errors(job);
     if (is_client(which))
-        report("client-exits ", text_temp("%d %s", job->status, job->last_error));
+        report("client-exits ", text_temp("%d %s", job->status, last_error(job).text));
     if (which == JOB_STATE && !job->has_output && job->exited && job->status != 0)
         complain("state-fails ", job, text_temp("exits with %d", job->status));
 
@@ -371,9 +382,9 @@ static void on_output(struct member_process *self, enum member_job which, const 
     if (which == JOB_WRITE) {
         struct job *client = &self->job[which];
         copy_errors(client);
-        if (!text_equal(word, "yes") && client->last_error[0] != '\0')
+        if (!text_equal(word, "yes") && last_error(client).text[0] != '\0')
             complain("complaint ", client, text_temp("says `%s`", word));
-        client->last_error[0] = '\0';
+        memset(&client->last_words, 0, sizeof client->last_words);
     }
 
     self->job[which].has_output = true;

@@ -136,7 +136,7 @@ enum err members_start(struct members *self, uint8_t id, int *packets, struct er
     if (*packets >= 0)
         return ERR_NONE;
 
-    process_last_stderr(process, &why);
+    process_last_words(process, &why);
     return ERR_UNSUPPORTED;
 }
 
@@ -222,37 +222,31 @@ void members_close(struct members *self) {
     sys_close(&self->exec_pipe[1]);
 }
 
-/* Describes the end of a start command that is the fault of the command line, and not of the
- * system under test: a store has not come up, or a system's file has refused its options.  Returns
- * false if this end is neither. */
-static bool describe_refused_start(const struct members *self, uint8_t id, struct err_info *info) {
+/* Describes the end of a start command before the cluster has started, and returns ERR_USAGE. */
+static enum err refuse_start(const struct members *self, uint8_t id, struct err_info *info) {
     const struct process *process = &self->host->node[id].process;
     const int status = process_shell_status(process->status);
-    const struct node_set store = header_store(&self->host->header);
-    const bool is_store = set_has(store, id);
-    const bool is_refusal = set_is_empty(store) && !self->config.is_users[JOB_START] &&
-                            status > 0 && status < SHELL_SIGNAL;
-    if (!is_store && !is_refusal)
-        return false;
-
     struct text text = text_in(info->text, sizeof info->text);
     struct text words = text_local(sizeof info->text);
-    process_last_stderr(process, &words);
+    process_last_words(process, &words);
     if (self->setup->config_paths[0] != '\0' && status < SHELL_SIGNAL && words.length > 0) {
         /* Which node ends first is chance, and would make one error look like several. */
         text_addf(&text, "the server does not start with this configuration: %s", words.data);
-        return true;
+        return ERR_USAGE;
     }
 
-    if (is_store)
+    if (set_has(header_store(&self->host->header), id))
         text_addf(&text, "the store on %s did not start: it ended with ", node_name(id));
     else
         text_addf(&text, "the cluster cannot start: %s ended with ", node_name(id));
     process_describe_exit(process, &text);
-    return true;
+    if (status == 0)
+        text_add(&text, "\nA start command must stay in the foreground.");
+    return ERR_USAGE;
 }
 
-enum err members_take_exit(struct members *self, uint8_t id, bool is_ready, struct err_info *info) {
+enum err members_take_exit(struct members *self, uint8_t id, bool is_starting,
+                           struct err_info *info) {
     struct host *host = self->host;
 
     /* An exit is no error after a `shutdown`, or while its disk fails or is full: a
@@ -268,13 +262,9 @@ enum err members_take_exit(struct members *self, uint8_t id, bool is_ready, stru
         return ERR_NONE;
     }
 
-    if (!is_ready && describe_refused_start(self, id, info))
-        return ERR_USAGE;
+    if (is_starting)
+        return refuse_start(self, id, info);
 
-    /* A start command that succeeds this early has probably put the service in the background. */
-    if (!is_ready && host->node[id].process.status == 0)
-        ring_note(&self->host->sim.ring, NOTE_WARNING,
-                  "a start command must stay in the foreground");
     /* With NULL, the error says how the process itself has ended. */
     host_ended(host, id, NULL);
     return ERR_NONE;

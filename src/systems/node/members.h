@@ -76,9 +76,10 @@ void members_end(struct members *self, struct node_set who);
  * and the launcher's folder may see many runs. */
 void members_close(struct members *self);
 
-/* Ends the life of a member whose process has exited.  `is_ready` says that the cluster has
- * started.  ERR_USAGE: the command line is to blame, and the run must end instead. */
-enum err members_take_exit(struct members *self, uint8_t id, bool is_ready, struct err_info *info);
+/* Ends the life of a member whose process has exited.  If the cluster `is_starting`, that is no
+ * finding: it returns ERR_USAGE, and the run must end instead. */
+enum err members_take_exit(struct members *self, uint8_t id, bool is_starting,
+                           struct err_info *info);
 
 /* Freezes or thaws all processes in a sandbox that runs. */
 void members_freeze(struct members *self, uint8_t id, bool is_frozen);

@@ -101,7 +101,7 @@ bool query_add_lack_of_leader(const struct host *host, struct text *out) {
 
 void query_add_log_end(const struct host *host, uint8_t id, struct text *out) {
     struct text words = text_local(EVENT_TEXT_BYTES);
-    process_last_stderr(&host->node[id].process, &words);
+    process_last_words(&host->node[id].process, &words);
     if (words.length > 0)
         text_addf(out, "; %s's log ends: %s", node_name(id), words.data);
 }

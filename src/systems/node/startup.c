@@ -75,6 +75,10 @@ static bool has_roles_by_work(const struct startup *self) {
     return system_setup(&self->host->header)->has_roles_by_work;
 }
 
+bool startup_is_under_way(const struct startup *self) {
+    return !self->is_ready && self->limit_us != TIME_NEVER;
+}
+
 /* Has the cluster a leader that has lasted, and has every running member a role? */
 static bool has_formed(const struct startup *self) {
     /* Nodes that keep working side by side are for the judges. */
@@ -256,11 +260,18 @@ static enum err await_application(struct startup *self, struct err_info *info) {
     return application_check_start(&self->application, info);
 }
 
+/* Is it held up by elections that have gone wrong, rather than by something before them? */
+static bool is_contended(const struct startup *self) {
+    return set_is_empty(query_without_role(self->host)) && !has_formed(self) &&
+           (first_leader_flaps(&self->first_leader) ||
+            set_count(query_distinct_leaders(self->host)) > 1);
+}
+
 /* Emits READY once the cluster has started: it has formed, and writes succeed.  If that has not
  * come by self->limit_us, it reports an error, once.  An application has a limit of its own. */
 static enum err check_ready(struct startup *self, struct err_info *info) {
     struct ring *ring = &self->host->sim.ring;
-    struct text text = text_local(EVENT_TEXT_BYTES);
+    struct text text = text_in(info->text, sizeof info->text);
     startup_follow_leader(self);
     if (!awaits_switchover(self) && system_has_started(self))
         return await_application(self, info);
@@ -270,8 +281,10 @@ static enum err check_ready(struct startup *self, struct err_info *info) {
     text_addf(&text, "the cluster has not started within %s: ", short_seconds(self->limit_us).data);
     describe_with_log(self, &text);
 
-    if (!state_crashes(self))
-        host_missed_limit(self->host, ring->now_us);
+    if (!is_contended(self))
+        return state_crashes(self) ? ERR_USAGE : ERR_NO_START;
+
+    host_missed_limit(self->host, ring->now_us);
     host_error(self->host, NODE_NONE, text.data);
     self->limit_us = TIME_NEVER;
     return ERR_NONE;

@@ -52,6 +52,9 @@ void startup_follow_leader(struct startup *self);
 /* Call it after a fault, after which a slow start is no error. */
 void startup_drop_limit(struct startup *self);
 
+/* Has it yet to start, with no fault so far? */
+bool startup_is_under_way(const struct startup *self);
+
 /* Adds the first reason why it has not started.  `has_begun` says that cluster time has begun, so
  * that the nodes have roles. */
 void startup_describe(const struct startup *self, bool has_begun, struct text *out);
@@ -59,7 +62,7 @@ void startup_describe(const struct startup *self, bool has_begun, struct text *o
 /* Does a client or a `state` command that is broken keep it from starting? */
 bool startup_is_broken(const struct startup *self);
 
-/* Call it ten times a second, also after the start.  It emits EVENT_READY, or an error once the
- * limit has passed.  ERR_USAGE: a service or an application cannot be judged, and the run must end.
- */
+/* Call it ten times a second, also after the start.  It emits EVENT_READY, or an error if at the
+ * limit the nodes still contend for the lead.  The run must end after ERR_NO_START (something else
+ * has held it up until the limit) and ERR_USAGE (a command is broken, or cannot be judged). */
 enum err startup_tick(struct startup *self, struct err_info *info);

@@ -16,6 +16,7 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "runtime/program/last_words.h"
 #include "runtime/program/process.h"
 #include "runtime/program/redact.h"
 #include "runtime/threads/buffer.h"
@@ -145,18 +146,6 @@ static void add_plain(const char *line, size_t length, struct text *out) {
     }
 }
 
-static void keep_in_tail(struct copy_output *self, const char *line) {
-    const size_t length = strnlen(line, sizeof self->tail / 4), half = sizeof self->tail / 2;
-    if (self->tail_bytes + length + 1 > sizeof self->tail) {
-        memmove(self->tail, self->tail + self->tail_bytes - half, half);
-        self->tail_bytes = half;
-    }
-
-    memcpy(self->tail + self->tail_bytes, line, length);
-    self->tail_bytes += length;
-    self->tail[self->tail_bytes++] = '\n';
-}
-
 static void on_line(struct copy_output *self, const char *bytes, size_t length) {
     struct text line = text_local(PATTERN_LINE_BYTES);
     char end = '\n';
@@ -172,11 +161,12 @@ static void on_line(struct copy_output *self, const char *bytes, size_t length) 
     }
 
     if (matches && match.kind != WORK_ENDS) {
-        self->tail_bytes = 0; /* what it said before this work does not explain its end */
+        /* What it said before this work does not explain its end. */
+        memset(&self->last_words, 0, sizeof self->last_words);
         return;
     }
 
-    keep_in_tail(self, line.data);
+    last_words_take(&self->last_words, line.data, line.length);
     if (self->reports_all && line.length > 0)
         self->report("said ", line.data);
 }
@@ -224,8 +214,8 @@ void copy_output_exit(struct copy_output *self, int status, int64_t now_us, bool
     }
 
     release_all(self);
-    process_log_exit_reason(self->tail, self->tail_bytes, &words);
-    self->tail_bytes = 0;
+    last_words_describe(&self->last_words, &words);
+    memset(&self->last_words, 0, sizeof self->last_words);
     if (!is_expected)
         self->report("exit ", text_temp("%d %" PRId64 " %s", status, now_us, words.data));
 }

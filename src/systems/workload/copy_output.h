@@ -15,6 +15,7 @@
 #include <stdint.h>
 
 #include "core/base/error.h"
+#include "runtime/program/last_words.h"
 #include "runtime/program/process.h"
 #include "systems/subject/trace/work.h"
 #include "systems/workload/patterns.h"
@@ -42,8 +43,7 @@ struct copy_output {
         uint32_t count; /* 0: none is held */
     } held[WORK_LOCKS_MAX];
 
-    char tail[4096]; /* the latest lines other than work, for the last words */
-    size_t tail_bytes;
+    struct last_words last_words; /* since its last work */
 };
 
 /* Sets all up, with patterns as patterns_open() takes them.  Its errors, and ERR_NO_FD. */

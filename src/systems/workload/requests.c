@@ -13,6 +13,7 @@
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "runtime/program/last_words.h"
 #include "runtime/program/process.h"
 #include "runtime/program/redact.h"
 #include "runtime/threads/sys.h"
@@ -84,8 +85,9 @@ static void report_failure(const struct requests *self, const struct running_req
                                         bytes > TAIL_BYTES ? bytes - TAIL_BYTES : 0);
 
     struct text words = text_local(WORDS_BYTES - 2);
-    if (length > 0)
-        process_log_exit_reason(tail, (size_t)length, &words);
+    struct last_words printed = { .since_error = 0 };
+    last_words_take(&printed, tail, length > 0 ? (size_t)length : 0);
+    last_words_describe(&printed, &words);
     self->report("refused ",
                  words.length > 0 ? text_temp("`%s`", words.data) : text_temp("status %d", status));
 }

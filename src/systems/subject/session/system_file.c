@@ -262,7 +262,7 @@ static enum err await_answer(struct process *process, const char *key, struct ve
     if (!has_ended) {
         text_addf(&reason, "it has not ended within %s", short_seconds(ANSWER_NS / 1000).data);
     } else if (out->status != 0) {
-        process_last_stderr(process, &reason);
+        process_last_words(process, &reason);
     } else if (!process->no_memory) {
         out->lines = text_cache_add(key, output.data);
         process->no_memory = out->lines == NULL;
