@@ -61,6 +61,12 @@ struct app_summary {
     int64_t missed_limit_us; /* it was not back although the cluster served so long; else 0 */
 };
 
+/* How many jobs of a service were finished more than once, and how many never. */
+struct job_summary {
+    bool applies;              /* it is a service; otherwise all is zero */
+    int64_t repeated, skipped; /* each may be SUMMARY_UNMEASURED */
+};
+
 struct summary {
     /* Each of these four may be SUMMARY_UNMEASURED. */
     int64_t failover_us;    /* see `longest` in struct failovers */
@@ -85,6 +91,7 @@ struct summary {
     bool goes_on[SUMMARY_TIMES]; /* an outage or a split brain has not ended; its time may be 0 */
 
     struct app_summary app;
+    struct job_summary jobs;
 
     /* A busy machine.  Log files do not tell of one. */
     bool knows_machine;
@@ -93,7 +100,7 @@ struct summary {
     int64_t core_wait_us;        /* in the whole run, at most */
 
     const struct summary_source *source; /* what has measured it, or NULL */
-    OWN_ROOM(160);                       /* what else that has measured */
+    OWN_ROOM(240);                       /* what else that has measured */
 };
 
 /* Returns a summary in which nothing is measured. */
@@ -155,6 +162,9 @@ enum summary_style {
  * A provisional downtime is followed by "so far", and a time that has not ended by
  * SUMMARY_GOES_ON.  `style` is a sum of enum summary_style. */
 void summary_describe(const struct summary *self, unsigned style, struct text *out);
+/* Writes "2 repeated jobs" and "no skipped job", each after `separator`, as far as they are
+ * measured. */
+void summary_describe_jobs(const struct summary *self, const char *separator, struct text *out);
 /* Writes "134 of 551 acknowledged writes lost", "none of 551 acknowledged writes lost" or "551
  * acknowledged writes, not read back".  Writes nothing without counts_writes. */
 void summary_describe_writes(const struct summary *self, struct text *out);

@@ -300,6 +300,22 @@ static void describe_app(const struct app_summary *app, struct text *out) {
                   app->goes_on ? " (" SUMMARY_GOES_ON ")" : "");
 }
 
+static void add_jobs(int64_t count, const char *how, const char *separator, struct text *out) {
+    if (count == 0)
+        text_addf(out, "%sno %s job", separator, how);
+    else if (count > 0)
+        text_addf(out, "%s%s %s job%s", separator, short_count((uint64_t)count).data, how,
+                  plural((uint64_t)count));
+}
+
+void summary_describe_jobs(const struct summary *self, const char *separator, struct text *out) {
+    if (!self->jobs.applies)
+        return;
+
+    add_jobs(self->jobs.repeated, "repeated", separator, out);
+    add_jobs(self->jobs.skipped, "skipped", separator, out);
+}
+
 void summary_describe(const struct summary *self, unsigned style, struct text *out) {
     if (self->leadership == LEADERSHIP_NEVER) {
         text_add(out, (style & SUMMARY_SHORT) != 0 ? "no leader yet" : "no leader was elected");
@@ -328,6 +344,9 @@ void summary_describe(const struct summary *self, unsigned style, struct text *o
             describe_app(&self->app, out);
         }
     }
+
+    if ((style & SUMMARY_SHORT) == 0)
+        summary_describe_jobs(self, separator, out);
 }
 
 void summary_describe_writes(const struct summary *self, struct text *out) {

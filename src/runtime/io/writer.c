@@ -88,6 +88,10 @@ void writer_summary(struct writer *self, const char *key, const struct summary *
         writer_measured(self, summary_info[number].key, summary_value(summary, number));
     if (summary->counts_writes)
         writer_measured(self, "repeated_writes", summary->repeated_writes);
+    if (summary->jobs.applies) {
+        writer_measured(self, "repeated_jobs", summary->jobs.repeated);
+        writer_measured(self, "skipped_jobs", summary->jobs.skipped);
+    }
 
     if (summary->app.is_measured)
         writer_measured(self, SUMMARY_APP_KEY, summary->app.downtime_us);

@@ -91,8 +91,7 @@ void patterns_close(struct patterns *self) {
 
 /* ---- matching ---- */
 
-/* Returns the FNV-1a hash of a string. */
-static uint64_t hash_of(const char *string) {
+uint64_t patterns_hash(const char *string) {
     uint64_t hash = UINT64_C(0xcbf29ce484222325);
     for (const char *at = string; *at != '\0'; at++)
         hash = (hash ^ (unsigned char)*at) * UINT64_C(0x100000001b3);
@@ -106,9 +105,9 @@ static void take_group(pcre2_match_data *match, const char *name, char *out, siz
     if (pcre2_substring_copy_byname(match, (PCRE2_SPTR)name, (PCRE2_UCHAR *)value, &length) != 0)
         return;
 
-    const uint64_t hash = hash_of(value);
+    const uint64_t hash = patterns_hash(value);
     redact_in_place(value, length);
-    if (hash_of(text_format(out, bytes, "%s", value)) == hash)
+    if (patterns_hash(text_format(out, bytes, "%s", value)) == hash)
         return;
 
     const struct short_text hex = short_format("%016" PRIx64, hash);
@@ -168,6 +167,7 @@ static enum err add_group(struct system_setup *setup, enum work_kind kind, const
             patterns_option(setup->works[0] != '\0' ? WORK_PIECE : WORK_BEGINS));
 
     *is_given = true;
+    setup->groups.ends_have_job |= kind == WORK_ENDS && is_given == &setup->groups.has_job;
     return ERR_NONE;
 }
 

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <stdbool.h>
+#include <stdint.h>
 
 #include "core/base/error.h"
 #include "core/trace/event.h"
@@ -35,6 +36,9 @@ void patterns_close(struct patterns *self);
 /* Does a pattern match the line, which fits into PATTERN_LINE_BYTES?  If so, this sets all of *out
  * but the line's text.  A line that ends work is never taken for more work. */
 bool patterns_match(struct patterns *self, const char *line, struct pattern_match *out);
+
+/* Returns the FNV-1a hash of what groups have matched. */
+uint64_t patterns_hash(const char *string);
 
 /* The option that gives a kind of pattern, such as "--works"; static storage. */
 const char *patterns_option(enum work_kind kind);

@@ -32,6 +32,7 @@
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/workload/copy_output.h"
+#include "systems/workload/job_history.h"
 #include "systems/workload/patterns.h"
 #include "systems/workload/repeats.h"
 
@@ -40,8 +41,6 @@
 #define REPEATS_US (3 * US_PER_S)   /* so long a service prints the same, and is surely at work */
 #define ELECTION_US (15 * US_PER_S) /* from the first work on, several nodes may lead so long */
 enum { REPEATS_LEAST = 8, EXITS_MOST = 3 };
-/* So many changes of the worker are no accident of the start, and so many lines show a holder. */
-enum { CHANGES_MOST = 3, HOLDER_LINES = 3 };
 
 static struct ring *ring_of(const struct service *self) {
     return &self->host->sim.ring;
@@ -64,11 +63,9 @@ static const char *noun(const struct service *self) {
 }
 
 void service_init(struct service *self, struct host *host) {
-    memset(self, 0, offsetof(struct service, queue));
     self->host = host;
     self->store = header_store(&host->header);
     self->copies = set_minus(set_all(host->header.elect.nodes), self->store);
-    self->printed_us = 0;
     work_init(&self->work, &host->header);
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
@@ -150,7 +147,7 @@ static const char *role_by_work(const struct service *self, uint8_t node) {
     const int64_t now_us = ring_of(self)->now_us;
     const int64_t known_us = time_max(now_us - WORK_LAG_US, self->printed_us);
 
-    if (has_worked(self) && set_has(work_workers(&self->work, 0, known_us), node))
+    if (set_has(work_leaders(&self->work, known_us), node))
         return "leader";
     if (set_has(work_all_workers(&self->work, known_us), node) && !self->work.is_election)
         return ROLE_NAME_WORKING;
@@ -165,7 +162,9 @@ static void update_roles(struct service *self) {
     if (self->work.is_election && !system_setup(&self->host->header)->has_roles_by_work)
         return;
 
-    const bool is_any_at_work = !set_is_empty(work_all_workers(&self->work, ring_of(self)->now_us));
+    const int64_t now_us = ring_of(self)->now_us;
+    const bool is_any_at_work = !set_is_empty(
+        set_or(work_all_workers(&self->work, now_us), work_leaders(&self->work, now_us)));
     for (int leaders = 0; leaders < 2; leaders++) {
         for (uint8_t i = 0; i < NODES_MAX; i++) {
             /* One that is paused keeps its role until another works. */
@@ -299,31 +298,14 @@ static void note_line(struct service *self, const struct event *event) {
         copy->begun_us = own->printed_us + MEMBER_RESTART_US;
         text_copy(copy->last_words, sizeof copy->last_words, event->own_text);
     } else if (self->start_takes_us == 0 && own->work_kind != WORK_ENDS) {
-        self->start_takes_us = time_max(time_minus(own->printed_us, copy->begun_us), 1);
+        /* Up to a period of that time may have been the wait for the first job. */
+        const int64_t took_us = time_max(time_minus(own->printed_us, copy->begun_us), 1);
+        self->start_takes_us = time_max(took_us - self->work.every_us, time_min(took_us, ALONE_US));
         for (uint8_t i = 0; i < NODES_MAX; i++) {
             if (set_has(self->copies, i) && ring_of(self)->node[i].alive)
                 send_line(self, i, "quiet");
         }
     }
-}
-
-/* Counts the changes of the copy that works.  Call it before `work` takes the event. */
-static void count_turns(struct service *self, const struct event *event) {
-    const uint8_t lock = work_find_lock(&self->work, event->own_name);
-    if (system_event_kind(event) != SYSTEM_EVENT_WORK ||
-        system_event(event)->work_kind != WORK_PIECE || lock == WORK_LOCKS_MAX)
-        return;
-
-    struct service_turns *turns = &self->turns[lock];
-    if (turns->lines > 0 && turns->worker != event->node &&
-        !self->work.lock[lock].stretch[turns->worker].is_closed) {
-        turns->changes++;
-        turns->lines = 0;
-    }
-
-    turns->worker = event->node;
-    turns->workers = set_with(turns->workers, event->node);
-    turns->lines++;
 }
 
 /* Notes if a group has matched what its name cannot mean. */
@@ -362,8 +344,9 @@ bool service_emit_line(struct service *self) {
     if (system_event_kind(&event) == SYSTEM_EVENT_WORK && own->work_kind != WORK_ENDS)
         check_groups(self, &event);
 
-    if (!self->work.is_election)
-        count_turns(self, &event);
+    if (system_event_kind(&event) == SYSTEM_EVENT_WORK)
+        job_history_complete(&self->jobs, system_setup(&self->host->header), &self->work, &event);
+
     ring_emit(ring, &event);
     work_event(&self->work, &event);
     note_line(self, &event);
@@ -401,19 +384,6 @@ static struct node_set starting_copies(const struct service *self) {
     return starting;
 }
 
-/* Returns the copies that have worked under a lock which no single one is seen to hold, after at
- * least so many changes.  Lines of work cannot tell an overlap from copies that take turns. */
-static struct node_set all_at_work(const struct service *self, uint32_t changes) {
-    for (const struct service_turns *turns = self->turns; turns < self->turns + WORK_LOCKS_MAX;
-         turns++) {
-        if (turns->changes >= changes &&
-            (turns->lines < HOLDER_LINES || turns->changes >= CHANGES_MOST))
-            return turns->workers;
-    }
-
-    return SET_EMPTY;
-}
-
 static enum work_kind first_pattern(const struct service *self) {
     return self->work.is_belief ? WORK_BEGINS : WORK_PIECE;
 }
@@ -428,17 +398,15 @@ void service_describe_start(const struct service *self, struct text *out) {
                   patterns_option(first_pattern(self)));
     else if (!set_is_empty(starting_copies(self)))
         text_addf(out, "the others get the time to start that the first has needed");
-    else if (!set_is_empty(all_at_work(self, 1)))
-        text_addf(out, "%s have worked, and none is seen to hold the lock",
-                  short_names(all_at_work(self, 1)).data);
     else if (work_rhythm_is_known(&self->work, ring_of(self)->now_us))
         text_add(out, "one node must work alone for a while");
     else
-        text_addf(out,
-                  "too few lines have come to know how often the %s works. A line that is printed "
-                  "only once, when a node begins to lead or to work, needs --begins and --ends in "
-                  "place of --works; a rare one needs --set idle=DUR",
-                  noun(self));
+        text_addf(out, "too few lines have come to know how often the %s works: give --every DUR%s",
+                  noun(self),
+                  self->work.is_belief || self->work.lock[0].gaps > 0
+                      ? ""
+                      : ". A line that is printed only once, when a node begins to lead or to "
+                        "work, needs --begins and --ends in place of --works");
 }
 
 /* Is it pointless to wait for the first line of work any longer? */
@@ -449,9 +417,11 @@ static bool will_not_match(const struct service *self) {
     if (given_us > 0)
         return waited_us >= given_us;
 
-    return waited_us >= NO_MATCH_US || self->work.copy[0].exits >= EXITS_MOST ||
+    /* Between its jobs a scheduled service may print anything. */
+    const int64_t rest_us = 2 * self->work.every_us;
+    return waited_us >= NO_MATCH_US + rest_us || self->work.copy[0].exits >= EXITS_MOST ||
            (!self->work.is_election && self->repeats >= REPEATS_LEAST &&
-            now_us - self->repeats_from_us >= REPEATS_US);
+            now_us - self->repeats_from_us >= REPEATS_US + rest_us);
 }
 
 static enum err refuse_pattern(const struct service *self, struct err_info *info) {
@@ -462,13 +432,10 @@ static enum err refuse_pattern(const struct service *self, struct err_info *info
         text_addf(&text, "the service has exited %u times, and no line of it has matched",
                   (unsigned)self->work.copy[0].exits);
     else if (programs->patience_us == 0 && waited_us < NO_MATCH_US)
-        text_add(
-            &text,
-            "the service keeps printing one kind of line (--set patience waits longer), and no "
-            "line has matched");
+        text_add(&text, "the service keeps printing one kind of line, and no line has matched");
     else
-        text_addf(&text, "in %s (--set patience) no line of the %s has matched",
-                  short_seconds(waited_us).data, noun(self));
+        text_addf(&text, "in %s no line of the %s has matched", short_seconds(waited_us).data,
+                  noun(self));
 
     text_addf(&text, " %s `%.50s`", patterns_option(first_pattern(self)),
               self->work.is_belief ? programs_setup(programs)->begins
@@ -481,32 +448,27 @@ static enum err refuse_pattern(const struct service *self, struct err_info *info
             text_addf(&text, "\n    %s", self->said[i]);
     }
 
-    text_add(&text, is_refused && !self->work.is_election
-                        ? "\nDoes it look for this --store, at the usual port?"
-                        : "");
+    if (is_refused && !self->work.is_election)
+        text_add(&text, "\nDoes it look for this --store, at the usual port?");
+    else if (self->work.copy[0].exits < EXITS_MOST && programs->patience_us == 0)
+        text_add(&text, self->work.every_us == 0
+                            ? "\nIf it works only now and then, give --every DUR."
+                            : "\nIf it needs longer to start, give --set patience=DUR.");
     return ERR_USAGE;
 }
 
 /* Returns ERR_USAGE if the service will never start in a way that can be judged. */
 static enum err check_start(const struct service *self, struct err_info *info) {
     const int64_t now_us = ring_of(self)->now_us;
-    const struct node_set workers = all_at_work(self, CHANGES_MOST);
     const int64_t limit_us = header_start_us(&self->host->header);
     if (!has_worked(self))
         return will_not_match(self) ? refuse_pattern(self, info) : ERR_NONE;
 
-    if (!set_is_empty(workers))
-        return err_describe(
-            info, ERR_USAGE,
-            "%s work by turns, before any fault. Either the lock does not keep them "
-            "apart, or --works matches what a waiting copy prints, too, or they "
-            "take turns with one job each: then give --begins and --ends instead. " APP_HINT,
-            short_names(workers).data);
-    if (!has_worked(self) || now_us < time_plus(self->work.lock[0].first_us, limit_us))
+    if (now_us < time_plus(self->work.lock[0].first_us, limit_us))
         return ERR_NONE;
 
     struct text text = text_in(info->text, sizeof info->text);
-    text_addf(&text, "the %s has not started within %s (--set patience): ", noun(self),
+    text_addf(&text, "the %s has not started within %s: ", noun(self),
               short_seconds(limit_us).data);
     service_describe_start(self, &text);
     return ERR_USAGE;
@@ -539,8 +501,7 @@ enum err service_tick(struct service *self, struct err_info *info) {
         return ERR_NONE;
 
     self->is_ready = !self->is_held && work_rhythm_is_known(&self->work, ring->now_us) &&
-                     set_is_empty(starting_copies(self)) &&
-                     (self->is_disturbed || set_is_empty(all_at_work(self, 1)));
+                     set_is_empty(starting_copies(self));
     if (!self->is_ready)
         return self->is_disturbed ? ERR_NONE : check_start(self, info);
 

@@ -15,6 +15,7 @@
 #include "runtime/program/host.h"
 #include "systems/node/state_line.h"
 #include "systems/subject/trace/work.h"
+#include "systems/workload/job_history.h"
 
 enum { SERVICE_QUEUE_MAX = 512, SERVICE_SAID_LINES = 2 };
 /* So many events may come of one line that is taken from the queue, or of one tick. */
@@ -41,14 +42,6 @@ struct service {
     bool is_disturbed; /* set by the owner: after a fault, a slow start is no error */
     struct err_info wrong_group; /* what a group should not have matched, or "" */
 
-    /* Until it is ready: how often another copy has worked under each lock without a sign that the
-     * last one was done, and how many lines of the same copy have come since. */
-    struct service_turns {
-        uint8_t worker;
-        uint32_t changes, lines;
-        struct node_set workers;
-    } turns[WORK_LOCKS_MAX];
-
     /* What the first copy has printed while no pattern has matched. */
     char said[SERVICE_SAID_LINES][150];
     uint32_t repeats; /* of lines that are the last one but for their digits, … */
@@ -59,9 +52,10 @@ struct service {
     int queued;
     struct event queue[SERVICE_QUEUE_MAX];
     int64_t printed_us; /* of the last that was emitted */
+    struct job_history jobs;
 };
 
-/* No node runs yet.  The host has the header. */
+/* No node runs yet, and *self is all zero.  The host has the header. */
 void service_init(struct service *self, struct host *host);
 
 /* Takes in that nodes have started, stopped, been paused or resumed.  Call it right after each.

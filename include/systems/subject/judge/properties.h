@@ -11,3 +11,5 @@ extern const struct property_info system_properties[], service_properties[];
 #define PROPERTY_W2 property_by_name("store-durability")
 #define PROPERTY_A1 property_by_name("application")
 #define PROPERTY_T1 property_by_name("rising-tokens")
+#define PROPERTY_J1 property_by_name("at-most-once")
+#define PROPERTY_J2 property_by_name("at-least-once")

@@ -39,6 +39,9 @@ extern const struct event_info system_events[SYSTEM_EVENT_NONE + 1];
 /* Which pattern the line of a SYSTEM_EVENT_WORK has matched: --works, --begins or --ends. */
 enum work_kind { WORK_PIECE, WORK_BEGINS, WORK_ENDS };
 
+/* What had become of the job of such a line before. */
+enum job_past { JOB_NEW, JOB_BEGUN, JOB_FINISHED, JOB_REPEATED };
+
 /* What a SYSTEM_EVENT_ACTION says.  Each BEGAN is followed by one of the next four. */
 enum action_stage {
     ACTION_BEGAN,
@@ -85,7 +88,8 @@ struct system_event {
     union {
         struct node_set readers; /* READ: the nodes that have read; none if nothing is stored */
         uint8_t server;          /* STALE: it answered.  APP_UNSERVED: it is awaited.  NODE_NONE */
-        uint8_t fenced_by;       /* FENCE: the node that has asked for it */
+        struct node_set finished_by; /* WORK: the copies that have finished its job before */
+        uint8_t fenced_by;           /* FENCE: the node that has asked for it */
     };
     union {
         bool is_lost;             /* SERVED: these writes, which were reported before, are lost */
@@ -99,7 +103,10 @@ struct system_event {
         uint8_t fence_action;     /* FENCE: enum fence_action */
         uint8_t component_change; /* MANAGER SERVER: enum component_change */
     };
-    bool by_leader; /* ACKNOWLEDGED LOST: `node` was the leader, not just the client's node */
+    union {
+        bool by_leader;   /* ACKNOWLEDGED LOST: `node` was the leader, not just the client's node */
+        uint8_t job_past; /* WORK: enum job_past */
+    };
 };
 OWN_FITS(struct system_event, struct event);
 #define system_event(event) OWN_DATA(struct system_event, event)

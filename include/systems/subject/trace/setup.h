@@ -36,6 +36,7 @@ struct loss_limit {
 /* The named groups that --works or --begins has. */
 struct pattern_groups {
     bool has_lock, has_job, has_token;
+    bool ends_have_job; /* --ends has that group, too; not in a trace */
 };
 
 struct system_setup {
@@ -72,6 +73,7 @@ struct system_setup {
      * whose store `system` and `title` describe. */
     char works[PATTERN_BYTES], begins[PATTERN_BYTES], ends[PATTERN_BYTES]; /* PCRE2, or "" */
     struct pattern_groups groups;
+    int64_t every_us;    /* --every: the period of a scheduled job, or 0 */
     int64_t idle_us;     /* --set idle; 0: it is learnt from the service's rhythm */
     uint8_t store_nodes; /* the last so many nodes are the store's, the others are the copies */
     bool store_has_many_leaders;

@@ -11,6 +11,7 @@
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/component.h"
+#include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/packet_rules.h"
 #include "systems/subject/trace/stale.h"
@@ -47,6 +48,7 @@ struct system_state {
     struct app app;
     struct work work; /* with has_work */
     struct tokens tokens;
+    struct jobs jobs;
 };
 OWN_FITS(struct system_state, struct state);
 #define system_state(state) OWN_DATA(struct system_state, state)

@@ -4,6 +4,7 @@
  * and a copy works from the first to the last line of a stretch.  With --begins and --ends it
  * counts as working between two such lines while it is awake, which is only what it believes.
  *
+ * With the group `job`, only copies that run the same job overlap; jobs.h has the rest about jobs.
  * The group `lock` of a pattern tells several locks apart, and each is measured on its own.  Times
  * are cluster time; one that has not happened is TIME_PAST.  Copy a struct work with `=`.
  */
@@ -19,6 +20,7 @@
 #include "core/trace/header.h"
 #include "core/trace/overlap_sum.h"
 #include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/open_jobs.h"
 
 enum { WORK_LOCKS_MAX = 8 };
 #define WORK_OVERLAP_US US_PER_S /* the default of --overlap */
@@ -67,10 +69,15 @@ struct work_lock {
     int64_t clock_us;            /* with --begins: all is summed up to here */
     struct node_set open;        /* with --begins: the copies that have begun and not ended */
 
+    uint8_t worker; /* the copy that has last begun to work, or worked */
+    uint32_t turns; /* how often that has changed before any fault */
+
     /* Its rhythm is learnt until the run is ready. */
     bool is_learnt;
     uint32_t gaps;
-    int64_t usual_gap_us; /* the longest of them */
+    uint32_t begins;      /* lines that matched --begins */
+    int64_t begun_us;     /* the last of them */
+    int64_t usual_gap_us; /* the longest gap, or time from one such line to the next; or --every */
 
     int64_t downtime_us, split_us;
     struct work_gap longest, last; /* of those that have ended */
@@ -100,12 +107,14 @@ struct work {
     bool is_election;      /* the workers are the nodes of one's own system, and have no store */
     bool has_relearnt;     /* the rhythm, after their first election */
     bool is_belief;        /* --begins and --ends, not --works */
+    int64_t every_us;      /* --every, or 0 */
     int64_t given_idle_us; /* --set idle; 0: it is learnt */
     int64_t ready_us;      /* TIME_NEVER until the run is ready */
     int64_t fault_us;      /* when the last fault began, or 0 */
     struct pattern_groups groups;
     struct node_set awake;
     struct work_copy copy[NODES_MAX];
+    struct open_jobs open_jobs;
     uint32_t overlap_count;
     struct work_overlap worst; /* the longest so far, or the first of several as long */
     uint8_t lock_count;
@@ -128,6 +137,13 @@ bool work_rhythm_is_known(const struct work *self, int64_t now_us);
  * holder is among them until it has been idle for long enough, so two of them need not be a split
  * brain. */
 struct node_set work_workers(const struct work *self, uint8_t number, int64_t now_us);
+/* Is it known to work in separate jobs, and to rest in between? */
+static inline bool work_is_scheduled(const struct work *self) {
+    return self->groups.has_job || self->every_us > 0;
+}
+/* The copies that have the role `leader` at now_us: those that work under the first lock.  Of a
+ * scheduled service it is the one that runs a job, or ran the last and has not been idle since. */
+struct node_set work_leaders(const struct work *self, int64_t now_us);
 /* The copies that work under any lock at now_us. */
 struct node_set work_all_workers(const struct work *self, int64_t now_us);
 /* The copies that are in a split brain at now_us, or none. */
@@ -173,5 +189,7 @@ bool work_needs_fencing(const struct work *self, const struct work_overlap *over
     "resource refuse old ones."
 /* Writes in a sentence whether work or belief was judged, and how. */
 void work_describe_measure(const struct work *self, struct text *out);
+/* Advises a group `job` in a whole sentence, if copies have taken turns without one. */
+void work_describe_turns(const struct work *self, struct text *out);
 /* Writes what an event of the kinds WORK, EXIT and UNANSWERED says. */
 void work_describe_event(const struct event *event, struct text *out);

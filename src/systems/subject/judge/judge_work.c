@@ -16,6 +16,7 @@
 #include "core/trace/property.h"
 #include "core/trace/state.h"
 #include "core/trace/summary.h"
+#include "systems/subject/judge/judge_jobs.h"
 #include "systems/subject/judge/judges.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
@@ -111,6 +112,7 @@ void judge_work_time(struct monitor *monitor, int64_t now_us) {
     const struct state *state = &monitor->state;
     judge_programs_time(monitor, now_us);
     judge_work_overlaps(monitor, now_us);
+    judge_jobs_time(monitor, now_us);
 
     /* An outage has lasted for a while when it shows, so O1 (downtime limit) may be due at once. */
     if (monitor->header.max_downtime_us != 0 && state_goes_by_work(state) && state_is_ready(state))
@@ -118,6 +120,9 @@ void judge_work_time(struct monitor *monitor, int64_t now_us) {
 }
 
 struct timed_failure judge_work_span(const struct monitor *monitor, const struct event *violation) {
+    const int64_t every_us = system_setup(&monitor->header)->every_us;
+    if (violation->property == PROPERTY_J2)
+        return judge_busy_missed(every_us, event_violated_us(violation) + every_us, OVERDUE_UNSEEN);
     if (violation->property != PROPERTY_S2)
         return judge_programs_span(monitor, violation);
     if (limit_us(monitor) == OVERLAP_ANY_US)
@@ -135,6 +140,7 @@ int64_t judge_work_open_us(const struct monitor *monitor, int64_t asked_us) {
     const struct work *work = &system_state(&monitor->state)->work;
     int64_t open_us =
         time_max(judge_programs_open_us(monitor, asked_us), judge_reading_due_us(monitor));
+    open_us = time_max(open_us, judge_jobs_open_us(monitor, asked_us));
     if (set_is_empty(work_split_at(work, monitor->state.now_us)))
         return open_us;
 
@@ -153,6 +159,7 @@ static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
     struct unjudged out = judge_programs_unjudged(monitor, now_us);
     if (state_is_ready(&monitor->state))
         out.why[PROPERTY_S2] = UNJUDGED_NOT; /* work always has a limit */
+    judge_jobs_unjudged(monitor, &out);
 
     const struct writes *writes = &system_state(&monitor->state)->writes;
     if (header_limits_losses(&monitor->header) &&
@@ -173,7 +180,7 @@ static bool describe_breach(enum property property, const struct summary *summar
     else if (property == PROPERTY_W2)
         text_add(out, "the store lost more acknowledged writes than --max-lost allows");
     else
-        return false;
+        return judge_jobs_describe_breach(property, summary, out);
 
     return true;
 }

@@ -32,6 +32,7 @@ struct system_monitor {
     } reported_sum[WORK_LOCKS_MAX];
     int64_t uncounted_us;    /* the split brain before the last of these sums */
     uint32_t reported_token; /* the number of the last wrong one */
+    uint32_t reported_skips; /* see `failure` in struct job_skip */
 };
 OWN_FITS(struct system_monitor, struct monitor);
 #define system_monitor(monitor) OWN_DATA(struct system_monitor, monitor)

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdbool.h>
 #include <stdint.h>
+#include <string.h>
 
 #include "core/base/error.h"
 #include "core/base/node.h"
@@ -23,12 +24,15 @@
 #include "systems/subject/report/sandbox_report.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/trace/client_summary.h"
+#include "systems/subject/trace/job_words.h"
+#include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/report/configuration_report.h"
 #include "systems/subject/trace/work_stretches.h"
+#include "systems/subject/trace/work_summary.h"
 
 #define LANE_WORKS LANE_LEADER
 #define LANE_STANDBY LANE_FOLLOWER
@@ -99,6 +103,7 @@ static void explain_settings(const char *meaning[]) {
     meaning[SETTING_WORKS] = "Each line of the service that matched this was a piece of work.";
     meaning[SETTING_BEGINS] = "With a line that matched this, a copy began to work.";
     meaning[SETTING_ENDS] = "With a line that matched this, a copy ended its work.";
+    meaning[SETTING_EVERY] = "The period in which the service was to run one job.";
     meaning[SETTING_IDLE] = "A copy without a line of work for this long had stopped working.";
 }
 
@@ -118,6 +123,13 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
     phrases->check[PROPERTY_S2] =
         "two copies do not work under the same lock for longer than --overlap";
 
+    if (setup->groups.has_job) {
+        phrases->check[PROPERTY_S2] =
+            "two copies do not run the same job at once for longer than --overlap";
+        phrases->definition[SUMMARY_SPLIT_BRAIN] =
+            "The total time in which two copies ran the same job.";
+    }
+
     phrases->prerequisites =
         "The service and its store must be installed. The test needs user namespaces, not root.";
     if (setup->store[0] == '\0') {
@@ -128,8 +140,28 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
 
 /* ---- sections ---- */
 
+static void add_jobs(struct document *document, const struct summary *summary) {
+    const struct job_examples *examples = summary_job_examples(summary);
+    struct text words = text_local(800);
+    summary_describe_jobs(summary, " and ", &words);
+    if (words.length == 0)
+        return;
+
+    if (examples->repeat.times > 0) {
+        text_add(&words, "; ");
+        job_repeat_describe(&examples->repeat, &words);
+    }
+    if (examples->skip.count > 0) {
+        text_add(&words, "; ");
+        job_skip_describe(&examples->skip, &words);
+    }
+
+    document_add(document, BLOCK_PARAGRAPH, "The run had %s.", words.data + strlen(" and "));
+}
+
 static void add_notes(struct document *document, const struct summary *summary,
                       const struct trace_header *header) {
+    add_jobs(document, summary);
     if (summary->is_split_timeless)
         document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG,
                            "A single piece of work of one copy lay within the work of another. "
@@ -204,6 +236,11 @@ static const struct tokens *tokens_of(const struct ended_run *run) {
     return &state->tokens;
 }
 
+static struct jobs jobs_of(const struct ended_run *run) {
+    const struct system_state *state = run->own_state;
+    return jobs_at(&state->jobs, run->end_us);
+}
+
 /* Tells of the worst overlap, however short it was, and what was judged. */
 static void describe_result(const struct ended_run *run, struct text *remarks,
                             struct text *details) {
@@ -228,7 +265,17 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
 
     tokens_describe_late(tokens_of(run), work, remarks);
     text_add(remarks, tokens_of(run)->late.number > 0 ? ".\n" : "");
-    work_describe_measure(work, remarks);
+
+    const struct jobs jobs = jobs_of(run);
+    jobs_describe(&jobs, remarks);
+    if (work->groups.has_job)
+        jobs_describe_measure(&jobs, remarks);
+    else
+        work_describe_measure(work, remarks);
+}
+
+static void explain(const struct ended_run *run, struct text *out) {
+    work_describe_turns(work_of(run), out);
 }
 
 /* Tokens are strings, since not every reader of JSON has numbers of 64 bits. */
@@ -310,6 +357,7 @@ const struct subject_report service_report = {
     .update_lanes = update_lanes,
     .record_event = record_event,
     .describe_result = describe_result,
+    .explain = explain,
     .write_result = write_result,
     .omits_role_outages = true,
 };

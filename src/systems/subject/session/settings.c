@@ -176,6 +176,10 @@ static const struct setting_info rows[] = {
     [ROW(REQUEST)] = { "request", "COMMAND", "or it is served when this command succeeds beside it",
                        VALUE_COMMAND, OWN(request), .is_option = true, .heading = HEADING_APP,
                        .refusal = APP_IN_FILE },
+    [ROW(EVERY)] = { "every", "DUR",
+                     "the period of a scheduled job; with a group `job`, each period must have one",
+                     VALUE_TIMER, OWN(every_us), .is_option = true, .heading = HEADING_SERVICE,
+                     .property = "at-least-once" },
     { .word = NULL },
 };
 
@@ -207,7 +211,7 @@ static void add_default(enum setting setting, bool is_replaced, struct text *out
             short_duration(SYSTEM_OVERLAP_US).data, short_duration(WORK_OVERLAP_US).data);
         break;
     case SETTING_FAILOVER:
-        text_addf(out, ": as its file says, or else %s; for a service %s",
+        text_addf(out, ": as its file says, or else %s; for a service %s and twice --every",
                   short_duration(SYSTEM_FAILOVER_US).data,
                   short_duration(SERVICE_FAILOVER_US).data);
         break;

@@ -27,12 +27,14 @@
 #define SETTING_CONFIG (SETTING_OWN + 19)
 #define SETTING_APP (SETTING_OWN + 20)
 #define SETTING_REQUEST (SETTING_OWN + 21)
+#define SETTING_EVERY (SETTING_OWN + 22)
 
 #define SETTINGS_OF_SHAPE (SETTING_BIT(KINDS) | SETTING_BIT(LEADERS))
 #define SETTINGS_OF_SERVICES (SETTING_BIT(STORE) | SETTING_BIT(STORE_NODES))
 #define SETTINGS_OF_APPS (SETTING_BIT(APP) | SETTING_BIT(REQUEST))
 #define SETTINGS_OF_WORK                                                                           \
-    (SETTING_BIT(WORKS) | SETTING_BIT(BEGINS) | SETTING_BIT(ENDS) | SETTING_BIT(IDLE))
+    (SETTING_BIT(WORKS) | SETTING_BIT(BEGINS) | SETTING_BIT(ENDS) | SETTING_BIT(IDLE) |            \
+     SETTING_BIT(EVERY))
 
 #define KINDS_NEED_SYSTEM "only a real system has nodes of other kinds (ringleader help systems)"
 

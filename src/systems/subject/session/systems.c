@@ -343,7 +343,7 @@ static void take_defaults(struct programs *programs, struct programs own) {
     }
 
     if (setup->failover_us == 0)
-        setup->failover_us = failover_us;
+        setup->failover_us = failover_us + 2 * setup->every_us;
     if (programs->overlap_us == 0)
         programs->overlap_us = programs_print_work(programs) ? WORK_OVERLAP_US : own.overlap_us;
 

@@ -3,6 +3,7 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
+#include "core/base/time.h"
 #include "core/election/elect.h"
 #include "core/tell/subject_tell.h"
 #include "core/trace/event.h"
@@ -95,17 +96,41 @@ static void describe_role(const struct state *before, const struct event *event,
     else if (set_has(why_service_store(before), event->node) && text_equal(role, "store"))
         text_addf(out, "%s serves as the store", node);
     else if (text_equal(role, ROLE_NAME_WORKING))
-        text_addf(out, "%s works, but not under the first lock", node);
+        text_addf(out, "%s works beside the leader", node);
     else if (before->node[event->node].led && event->role != ROLE_LEADER)
         text_addf(out, "%s has stopped working", node);
+}
+
+/* Tells of a job as it begins, unless its copy runs several in a second. */
+static void narrate_job(struct narration_sink *sink, const struct work *work,
+                        const struct event *event) {
+    const struct system_event *own = system_event(event);
+    const char *job = work_line(event)->job;
+    if (job[0] == '\0' || own->work_kind == WORK_ENDS ||
+        own->printed_us / US_PER_S == work->copy[event->node].worked_us / US_PER_S)
+        return;
+
+    struct text line = text_local(NARRATED_LINE_BYTES);
+    text_addf(&line, "%s runs the job `%s`%s", node_name(event->node), job,
+              own->job_past == JOB_NEW ? "" : " again");
+    work_add_lock(event->own_name, &line);
+    sink->put_line(sink, event->t_us, line.data);
 }
 
 bool narrate_service_event(struct narration_sink *sink, const struct state *before,
                            const struct event *event) {
     const bool is_role =
         event->kind == EVENT_ROLE && !text_equal(event->role_name, ROLE_NAME_UNKNOWN);
-    if (event->node >= NODES_MAX || (!is_role && event->kind != EVENT_LEASE))
+    const struct work *work = &system_state(before)->work;
+    if (event->node >= NODES_MAX)
         return false;
+
+    if (system_event_kind(event) == SYSTEM_EVENT_WORK && !sink->is_verbose)
+        narrate_job(sink, work, event);
+    if (!is_role && event->kind != EVENT_LEASE)
+        return false;
+    if (work->groups.has_job && set_has(why_service_copies(before), event->node))
+        return true;
 
     struct text line = text_local(NARRATED_LINE_BYTES);
     if (is_role)

@@ -143,6 +143,20 @@ static void add_unanswered(const struct sentence *self) {
         text_addf(self->out, ", for %s", short_seconds(self->step->amount).data);
 }
 
+static void add_repeated(const struct sentence *self) {
+    sentence_expand(self, sentence_is_whole(self) ? "the job `%` is finished twice, by @"
+                                                  : "a job is repeated");
+    if (sentence_is_whole(self) && self->step->times > 1)
+        text_add(self->out, "; more are repeated later");
+}
+
+static void add_skipped(const struct sentence *self) {
+    const bool is_named = sentence_is_whole(self) && self->step->text[0] != '\0';
+    sentence_expand(self, is_named ? "the job `%` is skipped" : "a job is skipped");
+    if (sentence_is_whole(self))
+        sentence_expand(self, "; $ was the last to begin one");
+}
+
 /* ---- the rows ---- */
 
 #define ROW(symbol) (SYSTEM_STEP_##symbol - STORY_OWN)
@@ -198,6 +212,10 @@ const struct story_info system_steps[] = {
     [ROW(WRONG_TOKEN)] = { "wrong-token", "✗", STORY_STYLE_BAD,
                            IS_CONTEXT | IS_ALARMING | IS_QUOTATION, .brief = "$'s token is wrong",
                            .full = "$ has got %" },
+    [ROW(REPEATED)] = { "job-repeated", "✗", STORY_STYLE_BAD, IS_DAMAGE | IS_CONTEXT | IS_ALARMING,
+                        .describe = add_repeated },
+    [ROW(SKIPPED)] = { "job-skipped", "✗", STORY_STYLE_BAD, IS_DAMAGE | IS_CONTEXT | IS_ALARMING,
+                       .describe = add_skipped },
 };
 #undef ROW
 

@@ -31,6 +31,8 @@ enum {
     SYSTEM_STEP_STORE_LEAD,
     SYSTEM_STEP_LATE_TOKEN, /* here and in the next, `text` is that of token_clash_describe() */
     SYSTEM_STEP_WRONG_TOKEN,
+    SYSTEM_STEP_REPEATED, /* `text` is the first such job, which `who` has finished */
+    SYSTEM_STEP_SKIPPED,  /* `text` is the first job that is missing, or "" */
 };
 extern const struct story_info system_steps[];
 

@@ -20,6 +20,8 @@
 #include "systems/subject/tell/step_kinds.h"
 #include "systems/subject/tell/story_system.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/job_words.h"
+#include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
@@ -77,6 +79,8 @@ static bool begins_to_work(const struct story *self, const struct state *before,
         system_event(event)->printed_us - work->lock[lock].last_us > work_idle_us(work, lock);
     if (set_has(workers, event->node) || !before->node[event->node].live ||
         before->node[event->node].paused || !work->lock[lock].is_learnt)
+        return false;
+    if (work->groups.has_job && !set_is_empty(workers))
         return false;
     if (set_is_empty(workers))
         return ends_gap || (!self->over && !work_has_breaks(work, lock));
@@ -150,10 +154,50 @@ static void on_role(struct story *self, const struct state *before, const struct
         add_work(self, before, SYSTEM_STEP_STORE_LEAD, event->t_us, event->node);
 }
 
+static void tell_repeat(struct story *self, const struct state *before, const struct event *event) {
+    struct job_repeat repeat;
+    if (!job_is_repeated(event, &repeat))
+        return;
+
+    struct story_step *step = steps_find(self, SYSTEM_STEP_REPEATED, NODE_NONE, true);
+    if (step != NULL) {
+        steps_repeat(step, before, system_event(event)->printed_us);
+        return;
+    }
+
+    step = add_work(self, before, SYSTEM_STEP_REPEATED, system_event(event)->printed_us, NODE_NONE);
+    step->who = repeat.nodes;
+    steps_quote(step, repeat.job.name);
+}
+
+/* A skip fails long after it began, so it belongs to the last incident even if that is over. */
+static void tell_skip(struct story *self, const struct state *before,
+                      const struct event *violation) {
+    const struct jobs jobs =
+        jobs_at(&system_state(before)->jobs,
+                event_violated_us(violation) + system_state(before)->jobs.every_us + WORK_LAG_US);
+    for (const struct job_skip *skip = jobs.skip; skip < jobs.skip + jobs.skip_count; skip++) {
+        if (skip->from_us + 1 != event_violated_us(violation))
+            continue;
+
+        const int64_t t_us = time_max(skip->from_us, self->began_us);
+        steps_quote(steps_insert(self, steps_make(before, SYSTEM_STEP_SKIPPED, t_us, skip->node)),
+                    job_skip_first(skip).name);
+        return;
+    }
+}
+
 bool service_story_event(struct story *self, const struct state *before,
                          const struct event *event) {
     if (!system_state(before)->has_roles_by_work)
         return system_story_event(self, before, event);
+
+    tell_repeat(self, before, event);
+    if (event->kind == EVENT_VIOLATION && event->property == PROPERTY_J2)
+        tell_skip(self, before, event);
+    if (event->kind == EVENT_VIOLATION &&
+        (event->property == PROPERTY_J1 || event->property == PROPERTY_J2))
+        return true;
 
     if (event->kind == EVENT_VIOLATION && event->property != PROPERTY_S2 &&
         event->property != PROPERTY_T1)
@@ -271,7 +315,7 @@ static void tell_progress(struct story *self, const struct state *state, int64_t
     if (self->over || cost.is_down || work->lock_count == 0 || !is_steady(self, state, now_us))
         return;
 
-    const struct node_set workers = work_workers(work, 0, now_us);
+    const struct node_set workers = work_leaders(work, now_us);
     if (set_count(workers) != 1)
         return;
 

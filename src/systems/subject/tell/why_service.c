@@ -26,6 +26,8 @@
 #include "systems/subject/tell/why_system.h"
 #include "systems/subject/tell/work_log.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/job_words.h"
+#include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
@@ -287,6 +289,17 @@ static struct phrase tell_work(const struct state *state, struct node_set worker
                       set_count(others) > 1 ? "do" : "does");
 }
 
+/* Tells of a job that has failed the run, or else nothing. */
+static struct phrase tell_failed_job(const struct state *state, int64_t now_us) {
+    const struct jobs jobs = jobs_at(&system_state(state)->jobs, now_us);
+    struct text words = text_local(WHY_TEXT_BYTES);
+    if (jobs.repeated > 0)
+        job_repeat_describe(&jobs.repeat[0], &words);
+    else if (jobs.failures > 0)
+        job_skip_describe(&jobs.first_failure, &words);
+    return why_phrase("%s", words.data);
+}
+
 static struct phrase summarize(const struct state *state, int64_t now_us, struct synopsis *out) {
     const struct node_set workers = why_service_workers(state, now_us);
     const struct node_set split = summary_split_brain_at(state, now_us);
@@ -310,6 +323,12 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
         return why_phrase("the store %s, and no copy works%s", trouble,
                           why_service_vacant_lock(state, now_us) != NULL ? ": that is downtime"
                                                                          : "");
+    }
+
+    const struct phrase failed_job = tell_failed_job(state, now_us);
+    if (!why_phrase_is_empty(&failed_job) && why_service_vacant_lock(state, now_us) == NULL) {
+        out->tone = SITUATION_BAD;
+        return failed_job;
     }
 
     if (set_is_empty(workers) || why_service_vacant_lock(state, now_us) != NULL)
@@ -440,7 +459,8 @@ static const char *meaning_of_role(const struct state *state, const struct event
         return "a copy has the role `leader` while it works. That follows from the lines that it "
                "prints: nobody has asked it, or the store, who holds the lock";
     if (text_equal(event->role_name, ROLE_NAME_WORKING))
-        return "it works, but not under the first lock, whose holder is called `leader`";
+        return "it works under another lock, or on another job, than the copy that is called "
+               "`leader`";
     if (text_equal(event->role_name, ROLE_NAME_STANDBY))
         return "it runs, but does not work. Whether it still tries to take the lock shows only "
                "when the lock is free";

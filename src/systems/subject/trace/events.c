@@ -86,6 +86,7 @@ union event_layout {
         POSITIVE_TIME("until_us", event.span_until_us, ALWAYS)
 
 static const char *const work_kinds[] = { "works", "begins", "ends" };
+static const char *const job_pasts[] = { "new", "begun", "finished", "repeated" };
 static const char *const search_results[SEARCH_RESULT_COUNT] = { "open", "found", "absent",
                                                                  "incomplete" };
 static const char *const action_stages[ACTION_STAGE_COUNT] = {
@@ -250,6 +251,8 @@ const struct event_info system_events[] = {
                          POSITIVE_TIME("printed_us", ours.printed_us, ALWAYS),
                          FIELD("lock", TEXT, event.own_name, SET),
                          FIELD("job", TEXT, line.job, SET),
+                         WORD("job_was", ours.job_past, job_pasts, , SET),
+                         FIELD("finished_by", SET, ours.finished_by, SET),
                          FIELD("token", TEXT, line.token, SET),
                          FIELD("line", TEXT, line.text, ALWAYS),
                          NUMBER("merged", ours.merged_lines, SET)),

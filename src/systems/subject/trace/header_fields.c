@@ -47,6 +47,7 @@ const struct json_field system_setup_fields[] = {
       .inner =
           FIELDS(FIELD("lock", BOOL, groups.has_lock, SET), FIELD("job", BOOL, groups.has_job, SET),
                  FIELD("token", BOOL, groups.has_token, SET)) },
+    POSITIVE_TIME("every_us", every_us, SET),
     POSITIVE_TIME("idle_us", idle_us, SET),
     RANGE("store_nodes", store_nodes, 0, NODES_MAX - 1, SET),
     FIELD("store_many_leaders", BOOL, store_has_many_leaders, SET),

@@ -16,6 +16,7 @@
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/header_fields.h"
+#include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/packet_rules.h"
 #include "systems/subject/trace/setup.h"
@@ -50,6 +51,7 @@ static void begin_system(struct state *state, const struct trace_header *header)
     };
     app_begin(state, header);
     work_init(&own->work, header);
+    jobs_init(&own->jobs, header);
 
     /* The store is known before its nodes have said what they are. */
     for (uint8_t i = 0; i < header->elect.nodes; i++) {
@@ -145,6 +147,7 @@ static void fold_work(struct state *state, const struct event *event) {
     struct work *work = &system_state(state)->work;
     const uint32_t known = work->overlap_count;
     work_event(work, event);
+    jobs_event(&system_state(state)->jobs, state, event);
     tokens_event(&system_state(state)->tokens, work, event);
 
     for (uint8_t lock = 0; lock < work->lock_count && work->is_election; lock++) {
@@ -219,11 +222,12 @@ static void fold_service(struct state *state, const struct event *event) {
     follow_store(state, event);
 }
 
-/* Tells the record of the writes which leaders can have taken them. */
+/* Tells the jobs of the faults, and the record of the writes which leaders can have taken them. */
 static void note_claims(struct state *state, const struct event *event) {
     struct system_state *own = system_state(state);
     if (own->is_store)
         follow_store(state, event);
+    jobs_follow_faults(&own->jobs, state, event);
     if (!own->has_clients)
         return;
 

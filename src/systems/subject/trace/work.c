@@ -12,24 +12,30 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/leaders.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/open_jobs.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
 
 /* The idle time is twice the longest usual gap and this much: 0.6 s for ten lines a second. */
 #define IDLE_MARGIN_US (400 * US_PER_MS)
 #define LEARN_LEAST_US (2 * US_PER_S)
+#define FIRST_JOBS_US                                                                              \
+    (15 * US_PER_S) /* so long, what looked like a lock may turn out to be a job */
 enum {
     LEARN_GAPS = 2,
+    TURNS_LEAST = 2,  /* so many changes of the worker are no accident of the start */
     ALIKE_FACTOR = 3, /* two gaps are a rhythm if neither is more than so many times the other */
 };
 
 void work_init(struct work *self, const struct trace_header *header) {
     memset(self, 0, sizeof *self);
     self->is_belief = system_setup(header)->works[0] == '\0';
+    self->every_us = system_setup(header)->every_us;
     self->given_idle_us = system_setup(header)->idle_us;
     self->is_election = !programs_are_service(&header->programs);
     self->groups = system_setup(header)->groups;
@@ -66,14 +72,42 @@ static struct node_set believers(const struct work *self, const struct work_lock
     return set_and(lock->open, self->awake);
 }
 
+/* With --begins, these are the copies that overlap now, or none. */
+static struct node_set rivals(const struct work *self, const struct work_lock *lock) {
+    const struct node_set working = believers(self, lock);
+    if (!leaders_are_several(working))
+        return SET_EMPTY;
+
+    return self->groups.has_job
+               ? open_jobs_rivals(&self->open_jobs, work_find_lock(self, lock->name), working)
+               : working;
+}
+
+static bool is_rhythm_given(const struct work *self) {
+    return self->given_idle_us > 0 || self->every_us > 0;
+}
+
+/* A job begins or ends at t_us.  The gap after a short job is as long as the time from one
+ * beginning to the next, however long the first jobs happen to be. */
+static void learn_period(const struct work *self, struct work_lock *lock, int64_t t_us) {
+    const bool is_early = lock->begins <= LEARN_GAPS && t_us - lock->first_us <= FIRST_JOBS_US;
+    if (is_rhythm_given(self) || lock->begins == 0 || (self->is_election && !self->groups.has_job))
+        return;
+
+    if (!lock->is_learnt || (is_early && self->fault_us == 0))
+        lock->usual_gap_us = time_max(lock->usual_gap_us, t_us - lock->begun_us);
+}
+
 /* A service may print in bursts, so a silence that is longer than any before has to end first. */
 static bool knows_rhythm(const struct work *self, const struct work_lock *lock, int64_t now_us) {
     const int64_t seen_us = now_us - lock->first_us;
     const bool is_at_work = !set_is_empty(believers(self, lock));
-    if (self->given_idle_us > 0)
+    if (is_rhythm_given(self))
         return true;
     if (seen_us < time_max(LEARN_LEAST_US, 2 * lock->usual_gap_us))
         return false;
+    if (is_at_work && self->groups.has_job)
+        return lock->begins > LEARN_GAPS;
     if (is_at_work && (lock->gaps == 0 || self->is_election))
         return true;
 
@@ -116,7 +150,8 @@ static void end_gap(const struct work *self, struct work_lock *lock, int64_t t_u
     count_gap(lock, gap_until(self, lock, t_us));
     if (!lock->is_learnt && t_us > lock->first_us) {
         lock->gaps++;
-        lock->usual_gap_us = time_max(lock->usual_gap_us, t_us - lock->last_us);
+        if (!is_rhythm_given(self))
+            lock->usual_gap_us = time_max(lock->usual_gap_us, t_us - lock->last_us);
         /* A lock that shows up only later has to be learnt on the way. */
         lock->is_learnt = self->ready_us != TIME_NEVER && knows_rhythm(self, lock, t_us);
     }
@@ -238,6 +273,9 @@ static void begin_stretch(const struct work *self, struct work_lock *lock, uint8
 
 static void on_piece(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
     struct work_stretch *own = &lock->stretch[node];
+    for (uint8_t other = 0; other < NODES_MAX && self->groups.has_job; other++)
+        lock->stretch[other].is_closed |= other != node;
+
     if (!goes_on(self, lock, node, t_us)) {
         begin_stretch(self, lock, node, t_us);
     } else {
@@ -261,21 +299,29 @@ static void pass_time(const struct work *self, struct work_lock *lock, int64_t t
     lock->clock_us = time_max(lock->clock_us, t_us);
     if (!set_is_empty(working))
         lock->last_us = lock->clock_us;
-    if (leaders_are_several(working))
+    if (!set_is_empty(rivals(self, lock)))
         extend_overlap(self, lock, lock->overlap.until_us, lock->clock_us);
 }
 
 /* A copy that did not count as working does so from now on, beside `others`. */
-static void join(struct work *self, struct work_lock *lock, uint8_t node, struct node_set others,
-                 bool after_pause) {
+static void join(const struct work *self, struct work_lock *lock, uint8_t node,
+                 struct node_set others, bool after_pause) {
     lock->stretch[node].first_us = lock->clock_us;
     lock->stretch[node].after_pause = after_pause;
     if (set_is_empty(others))
         end_gap(self, lock, lock->clock_us);
-    else if (leaders_are_several(others))
-        lock->overlap.nodes = set_with(lock->overlap.nodes, node);
-    else
-        begin_overlap(self, lock, node, set_first(others), lock->clock_us);
+}
+
+/* Notes if the copy has just come to overlap with others.  `before` are the rivals until now. */
+static void note_rival(struct work *self, struct work_lock *lock, uint8_t node,
+                       struct node_set before) {
+    const struct node_set now = rivals(self, lock);
+    if (!set_has(now, node))
+        return;
+
+    if (set_is_empty(before))
+        begin_overlap(self, lock, node, set_first(set_without(now, node)), lock->clock_us);
+    lock->overlap.nodes = set_or(lock->overlap.nodes, now);
     keep_worst(&self->worst, &lock->overlap);
 }
 
@@ -285,18 +331,29 @@ static void advance(struct work *self, struct work_lock *lock, int64_t t_us) {
     keep_worst(&self->worst, &lock->overlap);
 }
 
-static void on_begin(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
-    const struct node_set others = believers(self, lock);
+static void on_begin(struct work *self, struct work_lock *lock, const struct event *event,
+                     int64_t t_us) {
+    const uint8_t node = event->node, number = (uint8_t)(lock - self->lock);
+    const struct node_set others = believers(self, lock), before = rivals(self, lock);
     const struct work_copy *copy = &self->copy[node];
     const bool is_paused = copy->paused_us > time_max(copy->resumed_us, copy->started_us);
-    if (set_has(lock->open, node) || (!set_has(self->awake, node) && !is_paused))
-        return;
 
     advance(self, lock, t_us);
-    lock->open = set_with(lock->open, node);
-    lock->stretch[node].held_us = lock->clock_us;
-    if (!is_paused)
-        join(self, lock, node, others, false);
+    if (work_line(event)->job[0] != '\0')
+        open_jobs_begin(&self->open_jobs, number, event);
+    if (!set_has(self->awake, node) && !is_paused) {
+        open_jobs_break(&self->open_jobs, number, node, event->t_us);
+        return;
+    }
+
+    if (!set_has(lock->open, node)) {
+        lock->open = set_with(lock->open, node);
+        lock->stretch[node].held_us = lock->clock_us;
+        if (!is_paused)
+            join(self, lock, node, others, false);
+    }
+
+    note_rival(self, lock, node, before);
 }
 
 /* ---- the first election ---- */
@@ -316,7 +373,7 @@ static void skip_first_election(struct work *self, struct work_lock *lock, int64
     self->has_relearnt = true;
     lock->first_us = t_us;
     lock->gaps = 0;
-    lock->usual_gap_us = 0;
+    lock->usual_gap_us = self->every_us;
 }
 
 /* Overlaps that the first election has ended are part of the start. */
@@ -334,6 +391,7 @@ static void forget_overlaps(struct work *self) {
 /* The copy no longer takes the lock for its own. */
 static void let_go(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
     advance(self, lock, t_us);
+    open_jobs_break(&self->open_jobs, (uint8_t)(lock - self->lock), node, t_us);
     lock->open = set_without(lock->open, node);
     lock->stretch[node].is_closed = true;
 }
@@ -350,7 +408,9 @@ static struct work_lock *lock_of(struct work *self, const char *name, int64_t t_
 
     self->lock_count++;
     *lock = (struct work_lock){ .first_us = t_us, .last_us = t_us, .clock_us = t_us };
-    lock->is_learnt = self->ready_us != TIME_NEVER && self->given_idle_us > 0;
+    lock->is_learnt = self->ready_us != TIME_NEVER && is_rhythm_given(self);
+    lock->usual_gap_us = self->every_us;
+    lock->worker = NODE_NONE;
     text_copy(lock->name, sizeof lock->name, name);
     for (uint8_t i = 0; i < NODES_MAX; i++)
         lock->stretch[i] = (struct work_stretch){ .last_us = TIME_PAST, .is_closed = true };
@@ -365,24 +425,57 @@ static void on_end(struct work *self, const char *name, uint8_t node, int64_t t_
     }
 }
 
+/* A line of --ends finishes the job that it names, and without one breaks off all. */
+static void on_end_line(struct work *self, const struct event *event, int64_t t_us) {
+    const uint8_t node = event->node, number = work_find_lock(self, event->own_name);
+    const char *job = work_line(event)->job;
+    struct work_lock *lock = number < self->lock_count ? &self->lock[number] : NULL;
+    if (lock != NULL && set_has(lock->open, node))
+        learn_period(self, lock, t_us);
+
+    if (job[0] == '\0') {
+        on_end(self, event->own_name, node, t_us);
+    } else if (lock != NULL) {
+        advance(self, lock, t_us);
+        open_jobs_finish(&self->open_jobs, number, node, job);
+        if (!open_jobs_occupy(&self->open_jobs, number, node))
+            lock->open = set_without(lock->open, node);
+    }
+}
+
+static void take_turn(const struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
+    lock->turns += lock->worker != node && lock->worker != NODE_NONE && self->fault_us == 0;
+    lock->worker = node;
+    if (!self->is_belief)
+        return;
+
+    learn_period(self, lock, t_us);
+    lock->begins++;
+    lock->begun_us = t_us;
+}
+
 static void on_line(struct work *self, const struct event *event) {
     const struct system_event *own = system_event(event);
     struct work_copy *copy = &self->copy[event->node];
     const int64_t t_us = time_min(own->printed_us, event->t_us);
     if (own->work_kind == WORK_ENDS) {
         copy->told_us = t_us;
-        on_end(self, event->own_name, event->node, t_us);
+        on_end_line(self, event, t_us);
         return;
     }
 
     struct work_lock *lock = lock_of(self, event->own_name, t_us);
     copy->worked_us = t_us;
-    if (lock != NULL && self->is_election && self->ready_us == TIME_NEVER)
+    if (lock == NULL)
+        return;
+
+    if (self->is_election && self->ready_us == TIME_NEVER)
         skip_first_election(self, lock, t_us);
 
-    if (lock != NULL && self->is_belief) {
-        on_begin(self, lock, event->node, t_us);
-    } else if (lock != NULL) {
+    take_turn(self, lock, event->node, t_us);
+    if (self->is_belief) {
+        on_begin(self, lock, event, t_us);
+    } else {
         copy->pieces += 1 + own->merged_lines;
         on_piece(self, lock, event->node, time_max(t_us, lock->last_us));
     }
@@ -405,14 +498,18 @@ static void on_pause(struct work *self, uint8_t node, int64_t t_us) {
 }
 
 static void on_resume(struct work *self, uint8_t node, int64_t t_us) {
+    struct node_set before[WORK_LOCKS_MAX] = { SET_EMPTY };
     self->copy[node].resumed_us = t_us;
     for (struct work_lock *lock = self->lock; lock < self->lock + self->lock_count; lock++) {
         advance(self, lock, t_us);
+        before[lock - self->lock] = rivals(self, lock);
         if (set_has(set_minus(lock->open, self->awake), node))
             join(self, lock, node, believers(self, lock), true);
     }
 
     self->awake = set_with(self->awake, node);
+    for (uint8_t i = 0; i < self->lock_count; i++)
+        note_rival(self, &self->lock[i], node, before[i]);
 }
 
 static void on_stop(struct work *self, uint8_t node, int64_t t_us) {
@@ -504,6 +601,23 @@ struct node_set work_workers(const struct work *self, uint8_t number, int64_t no
     return set_and(workers, self->awake);
 }
 
+struct node_set work_leaders(const struct work *self, int64_t now_us) {
+    if (self->lock_count == 0)
+        return SET_EMPTY;
+
+    const struct work_lock *lock = &self->lock[0];
+    const struct node_set workers = work_workers(self, 0, now_us);
+    if (!work_is_scheduled(self))
+        return workers;
+    if (!set_is_empty(workers))
+        return set_of(set_has(workers, lock->worker) ? lock->worker : set_first(workers));
+
+    const struct work_copy *last = &self->copy[lock->worker];
+    const bool rests =
+        last->worked_us > last->started_us && now_us - lock->last_us <= idle_us(self, lock);
+    return rests ? set_and(set_of(lock->worker), self->awake) : SET_EMPTY;
+}
+
 struct node_set work_all_workers(const struct work *self, int64_t now_us) {
     struct node_set workers = SET_EMPTY;
     for (uint8_t i = 0; i < self->lock_count; i++)
@@ -514,7 +628,9 @@ struct node_set work_all_workers(const struct work *self, int64_t now_us) {
 struct node_set work_split_at(const struct work *self, int64_t now_us) {
     for (uint8_t i = 0; i < self->lock_count; i++) {
         const struct work_overlap *overlap = &self->lock[i].overlap;
-        const struct node_set workers = set_and(work_workers(self, i, now_us), overlap->nodes);
+        const struct node_set workers =
+            self->is_belief ? rivals(self, &self->lock[i])
+                            : set_and(work_workers(self, i, now_us), overlap->nodes);
         const int64_t within_us = time_max(work_idle_us(self, i), 2 * overlap->slow_gap_us);
         if (leaders_are_several(workers) &&
             (self->is_belief || now_us - overlap->until_us <= within_us))
@@ -537,7 +653,8 @@ struct overlap_sum work_sum_at(const struct work *self, uint8_t number, int64_t 
 }
 
 bool work_has_breaks(const struct work *self, uint8_t lock) {
-    return self->is_belief && lock < self->lock_count && self->lock[lock].gaps > 0;
+    return work_is_scheduled(self) ||
+           (self->is_belief && lock < self->lock_count && self->lock[lock].gaps > 0);
 }
 
 bool work_needs_fencing(const struct work *self, const struct work_overlap *overlap) {
@@ -691,6 +808,18 @@ void work_describe_measure(const struct work *self, struct text *out) {
         text_add_separator(out, i, self->lock_count, " and ");
         text_addf(out, "`%s`%s", self->lock[i].name, i + 1 == self->lock_count ? "." : "");
     }
+}
+
+void work_describe_turns(const struct work *self, struct text *out) {
+    bool takes_turns = false;
+    for (uint8_t i = 0; i < self->lock_count; i++)
+        takes_turns |= self->lock[i].turns >= TURNS_LEAST;
+
+    if (takes_turns && !self->groups.has_job && !self->is_election)
+        text_addf(out,
+                  "The copies take turns. If they share out jobs, give %s a group `job`, as in "
+                  "'tick (?P<job>\\d+)', to check that each is done once.",
+                  self->is_belief ? "--begins and --ends" : "--works");
 }
 
 void work_describe_event(const struct event *event, struct text *out) {

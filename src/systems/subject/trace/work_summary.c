@@ -8,15 +8,18 @@
 #include "core/trace/state.h"
 #include "core/trace/summary.h"
 #include "core/trace/summary_source.h"
+#include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/client_summary.h"
 
 /* Copies of a service may take turns.  That is no failover, and nobody is missed between two jobs.
  */
-static void leave_out_turns(struct summary *self, const struct availability *availability) {
+static void leave_out_turns(struct summary *self, const struct availability *availability,
+                            bool is_scheduled) {
     const struct failovers *failovers = &availability->failovers;
-    if (failovers->count > 0 && !failovers->longest.is_by_fault && availability->downtime_us == 0) {
+    if (failovers->count > 0 && !failovers->longest.is_by_fault &&
+        (is_scheduled || availability->downtime_us == 0)) {
         self->failovers = 0;
         self->failover_us = SUMMARY_UNMEASURED;
     }
@@ -30,13 +33,32 @@ static void leave_out_turns(struct summary *self, const struct availability *ava
         self->leadership = self->failovers > 0 ? LEADERSHIP_MOVED : LEADERSHIP_STAYED;
 }
 
+static void count_jobs(struct summary *self, const struct state *state, int64_t now_us) {
+    self->jobs = (struct job_summary){ true, SUMMARY_UNMEASURED, SUMMARY_UNMEASURED };
+    if (!system_state(state)->work.groups.has_job)
+        return;
+
+    const struct jobs jobs = jobs_at(&system_state(state)->jobs, now_us);
+    self->jobs.repeated = jobs.repeated;
+    if (jobs.every_us > 0)
+        self->jobs.skipped = jobs.skipped;
+
+    struct job_examples *examples = summary_job_examples(self);
+    *examples = (struct job_examples){ jobs.repeat[0], jobs.first_failure };
+    for (int i = 0; i < jobs.skip_count && examples->skip.count == 0; i++) {
+        if (job_skip_counts(&jobs.skip[i]))
+            examples->skip = jobs.skip[i];
+    }
+}
+
 static void measure(struct summary *self, const struct state *state, int64_t now_us) {
+    count_jobs(self, state, now_us);
     if (self->leadership == LEADERSHIP_NEVER)
         return;
 
     const struct availability now = state_availability(state, now_us);
     summary_take_availability(self, &now);
-    leave_out_turns(self, &now);
+    leave_out_turns(self, &now, work_is_scheduled(&system_state(state)->work));
 
     /* Roles that follow from the work claim nothing: they only lag behind it. */
     if (system_state(state)->has_roles_by_work)

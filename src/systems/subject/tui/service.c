@@ -17,6 +17,7 @@
 #include "systems/subject/session/settings.h"
 #include "systems/subject/tell/why_service.h"
 #include "systems/subject/tell/work_log.h"
+#include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
@@ -90,7 +91,9 @@ static enum style add_headline(const struct view *view, int64_t now_us, struct t
                   figure_time(vacant_for_us(view, now_us, vacant)).data);
         style = STYLE_WARN;
     } else if (set_count(workers) > 1) {
-        text_addf(out, "★ %s work\nunder different locks\n", words_names(workers).data);
+        text_addf(out, "★ %s work\n%s\n", words_names(workers).data,
+                  system_state(state)->work.groups.has_job ? "on different jobs"
+                                                           : "under different locks");
     } else {
         const int64_t since_us =
             work_stretches_from_us(&system_state(state)->work, set_first(workers), now_us);
@@ -130,6 +133,13 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
     if (lost > 0)
         strip_add(strip, 16, STYLE_BAD, "the store lost %s write%s", short_count(lost).data,
                   plural(lost));
+
+    const struct jobs jobs = jobs_at(&system_state(state)->jobs, now_us);
+    if (jobs.repeated > 0)
+        strip_add(strip, 18, STYLE_BAD, "%s repeated", short_count((uint64_t)jobs.repeated).data);
+    if (jobs.skipped > 0)
+        strip_add(strip, 18, jobs.failures > 0 ? STYLE_BAD : STYLE_WARN, "%s skipped",
+                  short_count((uint64_t)jobs.skipped).data);
 
     strip_add(strip, 8, STYLE_PLAIN, "%u of %u live", set_count(set_and(copies, state_live(state))),
               set_count(copies));
@@ -334,7 +344,9 @@ static bool work_can_come(const struct state *state) {
  * the first.  Nothing goes with it, least of all the store. */
 static struct key_targets aim(const struct state *state, int64_t now_us, uint8_t selected) {
     const struct node_set copies = why_service_copies(state);
-    const struct node_set holders = why_service_holders(state, 0, now_us);
+    const struct work *work = &system_state(state)->work;
+    const struct node_set holders = work_is_scheduled(work) ? work_leaders(work, now_us)
+                                                            : why_service_holders(state, 0, now_us);
     const uint8_t leader =
         set_first(set_is_empty(holders) ? why_service_workers(state, now_us) : holders);
     const uint8_t idle =

@@ -1,0 +1,92 @@
+/* systems/subject/trace/jobs.c decides all; this makes violations of it. */
+#include "systems/subject/judge/judge_jobs.h"
+
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/monitor.h"
+#include "core/judge/unjudged.h"
+#include "core/judge/violations.h"
+#include "core/trace/event.h"
+#include "core/trace/property.h"
+#include "core/trace/summary.h"
+#include "systems/subject/judge/judges.h"
+#include "systems/subject/judge/properties.h"
+#include "systems/subject/trace/job_words.h"
+#include "systems/subject/trace/jobs.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work_summary.h"
+
+enum { REPORTED_MAX = 20 }; /* further repeated jobs are only counted */
+
+void judge_repeated_jobs(struct monitor *monitor, const struct event *event,
+                         enum property property) {
+    struct job_repeat repeat;
+    if (!job_is_repeated(event, &repeat) ||
+        system_state(&monitor->state)->jobs.repeated > REPORTED_MAX)
+        return;
+
+    struct text detail = violations_add(&monitor->found, property, "%s", "");
+    job_repeat_describe(&repeat, &detail);
+}
+
+void judge_jobs_time(struct monitor *monitor, int64_t now_us) {
+    if (system_state(&monitor->state)->jobs.every_us == 0)
+        return;
+
+    const struct jobs jobs = jobs_at(&system_state(&monitor->state)->jobs, now_us);
+    uint32_t *reported = &system_monitor(monitor)->reported_skips;
+    for (const struct job_skip *skip = jobs.skip; skip < jobs.skip + jobs.skip_count; skip++) {
+        if (skip->failure <= *reported)
+            continue;
+
+        struct text detail =
+            violations_add_overdue(&monitor->found, skip->from_us, PROPERTY_J2, "%s", "");
+        job_skip_describe(skip, &detail);
+    }
+
+    *reported = jobs.failures > *reported ? jobs.failures : *reported;
+    (void)violations_is_overdue(&monitor->found, jobs_next_change_us(&jobs));
+}
+
+void judge_skipped_jobs(struct monitor *monitor, const struct event *event,
+                        enum property property) {
+    (void)property;
+    judge_jobs_time(monitor, event->t_us);
+}
+
+static bool has_finished_none(const struct monitor *monitor) {
+    const struct system_state *state = system_state(&monitor->state);
+    return state->work.groups.has_job && state->jobs.finished == 0;
+}
+
+int64_t judge_jobs_open_us(const struct monitor *monitor, int64_t asked_us) {
+    const struct jobs *jobs = &system_state(&monitor->state)->jobs;
+    return time_max(jobs_open_us(jobs, asked_us),
+                    has_finished_none(monitor) ? time_plus(asked_us, jobs->grace_us) : TIME_PAST);
+}
+
+void judge_jobs_unjudged(const struct monitor *monitor, struct unjudged *out) {
+    static const struct own_reason none_finished = {
+        .words = "no job was finished",
+        .forbids_pass = true,
+        .doubt = "no line has finished a job, so none could be seen to be repeated",
+    };
+
+    if (has_finished_none(monitor)) {
+        out->why[PROPERTY_J1] = UNJUDGED_OWN;
+        out->own = &none_finished;
+    }
+}
+
+bool judge_jobs_describe_breach(enum property property, const struct summary *summary,
+                                struct text *out) {
+    const struct job_examples *examples = summary_job_examples(summary);
+    if (property == PROPERTY_J1 && examples->repeat.times > 0)
+        job_repeat_describe(&examples->repeat, out);
+    else if (property == PROPERTY_J2 && examples->skip.count > 0)
+        job_skip_describe(&examples->skip, out);
+    else
+        return false;
+
+    return true;
+}

@@ -1,0 +1,101 @@
+/* A job that was broken off stays in the list, since the last lines of a copy that was killed
+ * become events only after its end. */
+#include "systems/subject/trace/open_jobs.h"
+
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "systems/subject/trace/events.h"
+
+static bool is_of(const struct open_job *job, uint8_t lock, uint8_t node) {
+    return job->lock == lock && job->node == node;
+}
+
+/* Returns the job's place, or -1. */
+static int find(const struct open_jobs *self, uint8_t lock, uint8_t node, const char *name) {
+    int at = self->count - 1;
+    while (at >= 0 && !(is_of(&self->job[at], lock, node) && text_equal(self->job[at].name, name)))
+        at--;
+    return at;
+}
+
+static void forget(struct open_jobs *self, int at) {
+    if (at >= 0)
+        memmove(self->job + at, self->job + at + 1,
+                (size_t)(--self->count - at) * sizeof *self->job);
+}
+
+void open_jobs_begin(struct open_jobs *self, uint8_t lock, const struct event *event) {
+    forget(self, find(self, lock, event->node, work_line(event)->job));
+    if (self->count == OPEN_JOBS_MAX)
+        forget(self, 0);
+
+    struct open_job *job = &self->job[self->count++];
+    *job = (struct open_job){ .broken_us = TIME_NEVER,
+                              .lock = lock,
+                              .node = event->node,
+                              .is_done = system_event(event)->job_past >= JOB_FINISHED };
+    text_copy(job->name, sizeof job->name, work_line(event)->job);
+}
+
+static void doubt(struct open_jobs *self, struct open_job *job) {
+    if (job->doubt == 0 && !job->is_done)
+        job->doubt = ++self->doubts;
+}
+
+void open_jobs_finish(struct open_jobs *self, uint8_t lock, uint8_t node, const char *name) {
+    const int at = find(self, lock, node, name);
+    for (int i = 0; i < self->count; i++) {
+        struct open_job *job = &self->job[i];
+        job->is_done |= job->lock == lock && text_equal(job->name, name);
+        if (i < at && is_of(job, lock, node)) {
+            job->is_overtaken = true;
+            doubt(self, job);
+        }
+    }
+
+    forget(self, at);
+}
+
+void open_jobs_break(struct open_jobs *self, uint8_t lock, uint8_t node, int64_t t_us) {
+    for (struct open_job *job = self->job; job < self->job + self->count; job++) {
+        if (is_of(job, lock, node)) {
+            job->broken_us = time_min(job->broken_us, t_us);
+            doubt(self, job);
+        }
+    }
+}
+
+static bool surely_runs(const struct open_job *job, uint8_t lock, struct node_set copies) {
+    return job->lock == lock && set_has(copies, job->node) && job->broken_us == TIME_NEVER &&
+           !job->is_overtaken;
+}
+
+bool open_jobs_occupy(const struct open_jobs *self, uint8_t lock, uint8_t node) {
+    for (int i = 0; i < self->count; i++) {
+        if (surely_runs(&self->job[i], lock, set_of(node)))
+            return true;
+    }
+
+    return false;
+}
+
+struct node_set open_jobs_rivals(const struct open_jobs *self, uint8_t lock,
+                                 struct node_set copies) {
+    struct node_set rivals = SET_EMPTY;
+    for (const struct open_job *one = self->job; one < self->job + self->count; one++) {
+        if (!surely_runs(one, lock, copies))
+            continue;
+
+        for (const struct open_job *other = self->job; other < one; other++) {
+            if (surely_runs(other, lock, set_without(copies, one->node)) &&
+                text_equal(one->name, other->name))
+                rivals = set_with(set_with(rivals, one->node), other->node);
+        }
+    }
+
+    return rivals;
+}
