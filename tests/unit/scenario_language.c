@@ -232,7 +232,8 @@ TEST(a_wrong_expectation_is_reported_at_its_column) {
           "expect term A > 3 within 1s => 15: unknown word `>`; did you mean `>=`? [...]\n"
           "expect term A >= 0 within 1s => 18: expected a term from 1 to 4294967295, not `0`\n"
           "expect violation luck within 1s => 18: expected one of election-safety, "
-          "single-leader, [...]store-durability, within, for or the end of the line, not `luck`\n");
+          "single-leader, [...]store-durability, at-most-once, at-least-once, within, for or the "
+          "end of the line, not `luck`\n");
 }
 
 TEST(bad_utf8_control_characters_and_bad_json_are_refused) {
@@ -665,7 +666,7 @@ TEST(a_file_is_printed_as_it_was_read) {
         "no\ntimeouts default\nfailover "
         "40s\npatience 90s\nmovable-clocks\nswitchover-first\nmax-lost 100\nkinds "
         "C=witness\nleaders many\nmax-stale "
-        "0\nstore-nodes 3\nidle 2s\n"
+        "0\nstore-nodes 3\nidle 2s\nevery 3s\n"
         "0s expect leader A within 2s\n+200ms kill leader\n1500ms partition A | B C\n"
         "+0s expect violation single-leader within 1s\n+0.5P revive all\n"
         "say A leader dies.\nsay\nsay Watch the others.\n"
@@ -698,8 +699,8 @@ TEST(a_bad_setting_is_reported_with_line_and_column) {
           "outside-client, lookup, timeouts, "
           "failover, patience, movable-clocks, switchover-first, max-lost, kinds, leaders, "
           "max-stale, store, "
-          "store-nodes, works, begins, ends, idle, config, app "
-          "or request, not "
+          "store-nodes, works, begins, ends, idle, config, app, "
+          "request or every, not "
           "`xyzzy`\n"
           "nodes          => 1:6: " ENDS "a number from 2 to 10\n"
           "nodes 1        => 1:7: expected a number from 2 to 10, not `1`\n"

@@ -257,6 +257,10 @@ static enum err choose_app(struct settings *settings, struct err_info *info) {
                             setup->has_app
                                 ? "--app takes --works or --request, but no --begins or --ends"
                                 : "--ends needs --begins or --works");
+    if (setup->every_us > 0)
+        return err_describe(info, ERR_USAGE,
+                            "--every is the period of a service's jobs, so it needs --works or "
+                            "--begins, and no --app");
     if (!setup->has_app && (has_request || setup->idle_us > 0))
         return err_describe(info, ERR_USAGE, "%s needs your application: give --app COMMAND",
                             has_request ? "--request" : "`idle`");

@@ -94,7 +94,8 @@ static void learn_period(const struct work *self, struct work_lock *lock, int64_
     if (is_rhythm_given(self) || lock->begins == 0 || (self->is_election && !self->groups.has_job))
         return;
 
-    if (!lock->is_learnt || (is_early && self->fault_us == 0))
+    const bool has_ended = self->copy[lock->worker].told_us >= lock->begun_us;
+    if (!lock->is_learnt || (is_early && has_ended && self->fault_us == 0))
         lock->usual_gap_us = time_max(lock->usual_gap_us, t_us - lock->begun_us);
 }
 
@@ -445,13 +446,13 @@ static void on_end_line(struct work *self, const struct event *event, int64_t t_
 
 static void take_turn(const struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
     lock->turns += lock->worker != node && lock->worker != NODE_NONE && self->fault_us == 0;
-    lock->worker = node;
-    if (!self->is_belief)
-        return;
+    if (self->is_belief) {
+        learn_period(self, lock, t_us);
+        lock->begins++;
+        lock->begun_us = t_us;
+    }
 
-    learn_period(self, lock, t_us);
-    lock->begins++;
-    lock->begun_us = t_us;
+    lock->worker = node;
 }
 
 static void on_line(struct work *self, const struct event *event) {
