@@ -149,10 +149,10 @@ static const struct brief_group {
     const char *names; /* with a blank on both sides of each */
 } brief_groups[] = {
     { "As in `run`: ", "" }, /* the dashboard's settings */
-    { "Your own system (ringleader help systems): ", " state client " },
-    { "Your own service (ringleader help locks): ", " store store-nodes works begins ends " },
+    { "Your own election (ringleader help embedded): ", " state client works begins ends names " },
+    { "Your own service (ringleader help locks): ", " store store-nodes " },
     { "The screen: ", " size no-color ascii theme " },
-    { "Also: ", " names force help version " },
+    { "Also: ", " force help version " },
 };
 
 /* Returns the group that names an option, or NULL if it has a line of its own. */

@@ -43,8 +43,8 @@
     X(UNSAFE, AT(unsafe), FLAG, "unsafe", 0, "", "allow timers that break the inequalities")       \
     X(PROGRAM, AT(programs.command), COMMAND, "program", 0, "COMMAND",                             \
       "what each node runs instead of the built-in election; on the command line after --")        \
-    X(NAMES, AT(programs.names), WORD, "names", 0, "NAME",                                         \
-      "what programs call the first node: n0 for Maelstrom's")                                     \
+    X(NAMES, AT(programs.names), WORD, "names", 0, "NAMES",                                        \
+      "what programs call the nodes, and their hosts: the first (n0, node1) or all (a,b,c)")       \
     X(LEADER_SENDS, AT(programs.leader_sends), WORD, "leader-sends", 0, "TYPE",                    \
       "a message that only leaders send, for programs that report no role")                        \
     X(OVERLAP, AT(programs.overlap_us), LIMIT, "overlap", 0, "DUR",                                \

@@ -10,6 +10,7 @@
 #include "core/election/message.h"
 #include "core/trace/event.h"
 #include "core/trace/kinds.h"
+#include "core/trace/node_names.h"
 #include "core/trace/subject.h"
 
 enum { NAME_BYTES = 64, PROGRAM_BYTES = 1024, TYPES_MAX = 24, TRACE_LINE_BYTES = 16384 };
@@ -26,7 +27,7 @@ const char *engine_name(enum engine_kind kind);
 /* Nodes that are other people's programs (assets/manual/nodes.md); otherwise all zero. */
 struct programs {
     char command[PROGRAM_BYTES];         /* for a shell */
-    char names[8];                       /* what programs call the first node: "n0"; "" for "A" */
+    char names[NODE_NAMES_BYTES];        /* what programs call the nodes; see node_names.h */
     char leader_sends[EVENT_WORD_BYTES]; /* a node that sends this type of message leads, or "" */
     int64_t overlap_us, recover_us;      /* --overlap (0: default) and --recover (0: not judged) */
     struct node_set voters;              /* with which the run begins; empty: not given */

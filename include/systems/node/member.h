@@ -41,6 +41,8 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
 /* Environment variables for the first process: the number of all nodes; and for a copy of a service
  * its patterns by enum work_kind, and how to reach the store. */
 #define MEMBER_NODES_VARIABLE "RINGLEADER_NODES"
+#define MEMBER_NAMES_VARIABLE "RINGLEADER_NAMES" /* --names */
+#define MEMBER_SELF_VARIABLE "RINGLEADER_SELF"   /* its letter, OUTSIDE_NAME or APP_NAME */
 extern const char *const member_pattern_variables[WORK_ENDS + 1];
 #define MEMBER_STORE_PORTS_VARIABLE "RINGLEADER_STORE_PORTS"
 #define MEMBER_STORE_NAME_VARIABLE "RINGLEADER_STORE_NAME"

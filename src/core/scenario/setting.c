@@ -1,7 +1,6 @@
 /* Settings: reading, overriding and printing them by their rows. */
 #include "core/scenario/setting.h"
 
-#include <ctype.h>
 #include <string.h>
 
 #include "core/base/node.h"
@@ -16,6 +15,7 @@
 #include "core/scenario/subject_settings.h"
 #include "core/trace/command.h"
 #include "core/trace/header.h"
+#include "core/trace/node_names.h"
 #include "core/trace/subject.h"
 
 static const struct setting_info common_rows[] = {
@@ -76,8 +76,10 @@ uint64_t settings_taken_by(const struct subject *subject) {
     uint64_t taken = ~SETTINGS_OF_SUBJECTS;
     if (!subject->has_known_rules)
         taken &= ~SETTINGS_OF_ELECTION;
+    if (!subject->runs_command)
+        taken &= ~SETTING_BIT(NAMES);
     if (!subject->speaks_node_protocol)
-        taken &= ~SETTINGS_OF_PROGRAMS;
+        taken &= ~SETTING_BIT(LEADER_SENDS);
 
     for (enum setting i = SETTING_OWN; next != NULL && next->word != NULL; i++) {
         if (setting_row(i) == next) {
@@ -217,16 +219,6 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
     }
 }
 
-/* Can this be what programs call the first node?  It must begin with a letter and end with the
- * number 0, as "n0" does and "n10" does not. */
-static bool is_first_name(const char *name) {
-    const size_t length = strlen(name);
-
-    /* What comes before the 0 must be no digit; letters come after '9'. */
-    return isalpha((unsigned char)name[0]) && name[length - 1] == '0' &&
-           (length < 3 || name[length - 2] > '9');
-}
-
 /* Reads the rest of the line as the value of this setting, and stores it in its member of *self.
  * An error about the value points at its beginning. */
 static bool read_value(struct reader *in, enum setting setting, struct settings *self) {
@@ -252,8 +244,8 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
     case VALUE_WORD:
         if (!reader_name(in, member, row->bytes))
             return reader_fail(in);
-        if (setting == SETTING_NAMES && !is_first_name(member))
-            problem = "expected the name of the first node, such as n0";
+        if (setting == SETTING_NAMES)
+            problem = node_names_problem(member);
         break;
     case VALUE_COMMAND:
     case VALUE_PATTERN:

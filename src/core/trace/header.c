@@ -6,6 +6,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "core/trace/node_names.h"
 #include "core/trace/subject.h"
 
 const char *const engine_names[ENGINE_COUNT] = { "threads", "sim", "check" };
@@ -15,12 +16,7 @@ const char *engine_name(enum engine_kind kind) {
 }
 
 struct short_text header_name(const struct trace_header *self, uint8_t node) {
-    /* The header holds the name of the first node, "n0", whose last character is replaced by the
-     * node's number. */
-    const char *first = self->programs.names;
-    if (first[0] == '\0')
-        return (struct short_text){ { node_letter(node) } };
-    return short_format("%.*s%u", (int)strlen(first) - 1, first, node);
+    return node_names_at(self->programs.names, node);
 }
 
 int64_t header_patience_us(const struct trace_header *self) {

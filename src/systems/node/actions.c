@@ -81,7 +81,8 @@ static void begin_action(struct actions *self, uint8_t node, const char *name,
     own->until_us = until_us;
     ask(self, node,
         text_temp("call %ld %s %s", own->id, name,
-                  set_is_empty(target) ? "" : node_name(set_first(target))));
+                  set_is_empty(target) ? ""
+                                       : header_name(&self->host->header, set_first(target)).data));
 
     struct event event = action_event(self, node, name, ACTION_BEGAN);
     emit(self, &event, "");

@@ -10,6 +10,7 @@
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "core/trace/kinds.h"
+#include "core/trace/node_names.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/redact.h"
 #include "systems/node/components.h"
@@ -30,6 +31,15 @@ void environment_add(struct text *out, const char *name, const char *value) {
         return;
     text_addf(out, "%s=", name);
     text_add(out, value);
+    text_add_char(out, '\0');
+}
+
+/* Adds a variable with the host names of these nodes.  Even an empty one is set, or it would be
+ * inherited. */
+static void add_hosts(struct text *out, const char *name, const struct trace_header *header,
+                      struct node_set nodes) {
+    text_addf(out, "%s=", name);
+    node_names_add(header->programs.names, nodes, " ", out);
     text_add_char(out, '\0');
 }
 
@@ -120,6 +130,7 @@ static void add_of_run(const struct trace_header *header, const char *shared, st
     environment_add(out, "PYTHONUNBUFFERED", "1");
     environment_add(out, "no_proxy", "*");
     environment_add(out, "NO_PROXY", "*");
+    environment_add(out, MEMBER_NAMES_VARIABLE, header->programs.names);
     environment_add(out, MEMBER_NODES_VARIABLE, text_temp("%u", header->elect.nodes));
 }
 
@@ -148,13 +159,11 @@ void environment_of_member(const struct trace_header *header, const struct syste
     const struct node_set group =
         set_has(store, node) ? store : set_minus(set_all(header->elect.nodes), store);
 
-    environment_add(out, "NODE", node_name(node));
+    environment_add(out, MEMBER_SELF_VARIABLE, node_name(node));
+    add_hosts(out, "NODE", header, set_of(node));
     environment_add(out, "IP", sandbox_address(node).data);
-    environment_add(out, "NODES", short_set(group).data);
-    /* A store of one node has no peers, and must not inherit any. */
-    text_addf(out, "PEERS=%s",
-              set_count(group) > 1 ? short_set(set_without(group, node)).data : "");
-    text_add_char(out, '\0');
+    add_hosts(out, "NODES", header, group);
+    add_hosts(out, "PEERS", header, set_without(group, node));
     environment_add(out, "NUMBER", text_temp("%d", node - set_first(group) + 1));
     add_of_run(header, shared, out);
 
@@ -171,7 +180,7 @@ void environment_of_member(const struct trace_header *header, const struct syste
 
     const struct kinds *kinds = &header->programs.kinds;
     environment_add(out, "KIND", kind_words[kinds_of_node(kinds, node)]);
-    environment_add(out, "MEMBERS", short_set(set_minus(group, kinds_non_members(kinds))).data);
+    add_hosts(out, "MEMBERS", header, set_minus(group, kinds_non_members(kinds)));
     add_users_jobs(config, out);
     add_of_file(config, out);
     environment_add(out, MEMBER_REACHED_VARIABLE,
@@ -193,13 +202,12 @@ void environment_of_member(const struct trace_header *header, const struct syste
 void environment_of_outside(const struct trace_header *header, const struct system_config *config,
                             const char *shared, struct text *out) {
     const struct node_set all = set_all(header->elect.nodes);
-    const struct short_text nodes = short_set(all);
+    environment_add(out, MEMBER_SELF_VARIABLE, OUTSIDE_NAME);
     environment_add(out, "NODE", OUTSIDE_NAME);
     environment_add(out, "IP", sandbox_address(SANDBOX_OUTSIDE).data);
-    environment_add(out, "NODES", nodes.data);
-    environment_add(out, "PEERS", nodes.data);
-    environment_add(out, "MEMBERS",
-                    short_set(set_minus(all, kinds_non_members(&header->programs.kinds))).data);
+    add_hosts(out, "NODES", header, all);
+    add_hosts(out, "PEERS", header, all);
+    add_hosts(out, "MEMBERS", header, set_minus(all, kinds_non_members(&header->programs.kinds)));
     add_of_run(header, shared, out);
 
     add_users_jobs(config, out);
@@ -210,6 +218,7 @@ void environment_of_outside(const struct trace_header *header, const struct syst
 
 void environment_of_app(const struct trace_header *header, const struct system_config *config,
                         uint8_t entry, const char *shared, struct text *out) {
+    environment_add(out, MEMBER_SELF_VARIABLE, APP_NAME);
     environment_add(out, "NODE", APP_NAME);
     add_of_run(header, shared, out);
     add_of_copy(header, config, entry, shared, out);

@@ -10,9 +10,11 @@
 #include "core/base/time.h"
 #include "core/ring/ring.h"
 #include "core/trace/event.h"
+#include "core/trace/node_names.h"
 #include "runtime/program/host.h"
 #include "runtime/program/process.h"
 #include "systems/node/fence_socket.h"
+#include "systems/node/query.h"
 #include "systems/subject/trace/events.h"
 
 enum { FENCE_DELAY_MAX_MS = 600000 };
@@ -33,7 +35,8 @@ void fencing_answer(struct fencing *self, const struct fence_request *request) {
 }
 
 /* Reads the words of a request.  The action of `status` is FENCE_ACTION_COUNT. */
-static bool parse_request(const struct ring *ring, const char *words, struct fence_request *out) {
+static bool parse_request(const struct host *host, const char *words, struct fence_request *out) {
+    const struct ring *ring = &host->sim.ring;
     struct reader in;
     int64_t delay_ms = 0;
     reader_init(&in, words, strlen(words), ring->config.nodes);
@@ -43,7 +46,10 @@ static bool parse_request(const struct ring *ring, const char *words, struct fen
         out->action++;
     if (out->action == FENCE_ACTION_COUNT && !reader_word(&in, "status"))
         return false;
-    if (!reader_node(&in, &out->target) || out->target >= ring->config.nodes)
+
+    char name[NODE_NAME_LENGTH_MAX + 2];
+    out->target = reader_name(&in, name, sizeof name) ? query_node_named(host, name) : NODE_NONE;
+    if (out->target == NODE_NONE)
         return false;
     if (reader_more(&in) && !reader_int(&in, "a delay", 0, FENCE_DELAY_MAX_MS, &delay_ms))
         return false;
@@ -69,7 +75,7 @@ bool fencing_take_line(struct fencing *self, uint8_t node, const char *line) {
     char *words;
     request.caller = strtoul(line + strlen(FENCE_PREFIX), &words, 10);
 
-    if (!parse_request(ring, words, &request))
+    if (!parse_request(self->host, words, &request))
         reply(self, &request, "error: expected off|on|reboot|status NODE [DELAY_MS]");
     else if (request.action == FENCE_ACTION_COUNT)
         fencing_answer(self, &request);

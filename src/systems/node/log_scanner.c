@@ -15,6 +15,7 @@
 #include "core/ring/ring.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
+#include "core/trace/header.h"
 #include "runtime/program/host.h"
 #include "runtime/program/process.h"
 #include "runtime/program/redact.h"
@@ -57,7 +58,8 @@ static void find_logs(struct log_scanner *self, uint8_t node) {
 
     for (const struct dirent *entry; (entry = readdir(entries)) != NULL;) {
         char path[LOG_PATH_BYTES];
-        if (fnmatch(text_temp("%s.*.log", node_name(node)), entry->d_name, 0) != 0)
+        if (fnmatch(text_temp("%s.*.log", header_name(&self->host->header, node).data),
+                    entry->d_name, 0) != 0)
             continue;
 
         snprintf(path, sizeof path, "%s/%s", folder, entry->d_name);

@@ -749,7 +749,7 @@ void member_main(void) {
         .disk = { .report = report, .listener = -1 },
     };
 
-    const char *name = getenv("NODE"), *folder = getenv("RINGLEADER_DIR");
+    const char *name = take_variable(MEMBER_SELF_VARIABLE), *folder = getenv("RINGLEADER_DIR");
     const uint8_t nodes = (uint8_t)strtoul(take_variable(MEMBER_NODES_VARIABLE), NULL, 10);
     struct err_info info;
     if (!member_clock_prepare(&self.clock, report, &info))
@@ -775,8 +775,8 @@ void member_main(void) {
     const bool as_root = take_variable(MEMBER_ROOT_VARIABLE)[0] != '\0';
     const char *own = getenv("NODE_DIR");
     self.disk.folder = own != NULL ? realpath(own, NULL) : NULL;
-    const bool is_outside = name != NULL && text_equal(name, OUTSIDE_NAME);
-    if (name == NULL || self.disk.folder == NULL || nodes == 0 || folder == NULL ||
+    const bool is_outside = text_equal(name, OUTSIDE_NAME);
+    if (name[0] == '\0' || self.disk.folder == NULL || nodes == 0 || folder == NULL ||
         self.job[is_outside ? JOB_WRITE : JOB_START].command == NULL)
         fail("ringleader: ", MEMBER_ARGUMENT " is for ringleader itself");
 
@@ -804,7 +804,7 @@ void member_main(void) {
     /* Die with the parent; the end of process 1 takes the whole sandbox with it. */
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     mount_files(&self, folder, sockets);
-    if (!sandbox_name_hosts(node, nodes))
+    if (!sandbox_name_hosts(node, nodes, take_variable(MEMBER_NAMES_VARIABLE)))
         fail("cannot give a node its own host name and /etc/hosts: ", strerror(errno));
     if (!member_clock_begin(&self.clock, &info))
         fail("", info.text);
@@ -859,7 +859,7 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
         if (seen.pid != seen.group || (run != 0 && seen.parent != run))
             continue;
         if (text_equal(seen.name, process_name))
-            read_variable(seen.pid, "NODE", &name);
+            read_variable(seen.pid, MEMBER_SELF_VARIABLE, &name);
         if (name.length == 0)
             continue;
         if (*out == 0 && text_equal(name.data, node_name(node)))

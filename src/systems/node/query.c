@@ -19,7 +19,8 @@
 uint8_t query_node_named(const struct host *host, char *word) {
     word[strcspn(word, ":")] = '\0';
     for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
-        if (strcasecmp(word, node_name(id)) == 0 || text_equal(word, sandbox_address(id).data))
+        if (strcasecmp(word, header_name(&host->header, id).data) == 0 ||
+            text_equal(word, sandbox_address(id).data))
             return id;
     }
 

@@ -17,6 +17,7 @@
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
+#include "core/trace/node_names.h"
 #include "systems/network/netlink.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/writes.h"
@@ -405,21 +406,23 @@ bool sandbox_reach_store(uint8_t node, uint8_t store, const char *name, const ch
 
 /* ---- host names ------------------------------------------------------------------------- */
 
-static bool write_hosts(uint8_t nodes) {
-    struct text lines = text_local(400);
+static bool write_hosts(uint8_t nodes, const char *names) {
+    struct text lines = text_local(400 + NODE_NAMES_BYTES);
     text_add(&lines, "127.0.0.1 localhost\n");
     for (uint8_t node = 0; node < nodes; node++)
-        text_addf(&lines, "%s %s\n", sandbox_address(node).data, node_name(node));
+        text_addf(&lines, "%s %s\n", sandbox_address(node).data, node_names_at(names, node).data);
     text_addf(&lines, "%s " OUTSIDE_NAME "\n", sandbox_address(SANDBOX_OUTSIDE).data);
     text_addf(&lines, "%s " APP_NAME "\n", sandbox_address(SANDBOX_APP).data);
     return write_file("/run/hosts", lines.data);
 }
 
-bool sandbox_name_hosts(uint8_t node, uint8_t nodes) {
+bool sandbox_name_hosts(uint8_t node, uint8_t nodes, const char *names) {
+    const struct short_text own = node_names_at(names, node < nodes ? node : 0);
     const char *name = node == SANDBOX_OUTSIDE ? OUTSIDE_NAME
                        : node == SANDBOX_APP   ? APP_NAME
-                                               : node_name(node);
-    return write_hosts(nodes) && mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
+                                               : own.data;
+    return write_hosts(nodes, names) &&
+           mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
            sethostname(name, strlen(name)) == 0;
 }
 #else

@@ -48,8 +48,9 @@ int sandbox_open(uint8_t node, uint8_t nodes, bool as_root, struct err_info *inf
 /* Returns advice for when the kernel refuses a sandbox.  It is best before making one: a new
  * namespace shows other settings. */
 const char *sandbox_advice(void);
-/* For that first process, after mounts_make(): sets the host name and /etc/hosts.  False: errno. */
-bool sandbox_name_hosts(uint8_t node, uint8_t nodes);
+/* For that first process, after mounts_make(): sets the host name and /etc/hosts by the value of
+ * --names.  False: errno. */
+bool sandbox_name_hosts(uint8_t node, uint8_t nodes, const char *names);
 /* For a node of a store: lets it take packets that copies send to 127.0.0.1.  This and the next
  * come after sandbox_name_hosts().  False: errno. */
 bool sandbox_allow_localhost(void);

@@ -14,6 +14,7 @@
 #include "core/scenario/statement.h"
 #include "core/trace/header.h"
 #include "core/trace/kinds.h"
+#include "core/trace/node_names.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/session/system_file.h"
 #include "systems/subject/session/systems.h"
@@ -101,8 +102,9 @@ static enum err count_nodes(const struct system_file *file, const struct setting
                             struct settings *settings, struct err_info *info) {
     const struct kinds *kinds = &settings->programs.kinds;
     const uint8_t needed = kinds_nodes_needed(kinds);
+    const int named = node_names_listed(settings->programs.names);
     if (!settings_have(settings, SETTING_NODES))
-        settings->nodes = own->nodes;
+        settings->nodes = named > 0 ? (uint8_t)named : own->nodes;
     if (settings->nodes < needed && may_grow(settings))
         settings->nodes = needed;
 

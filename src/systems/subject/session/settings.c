@@ -150,7 +150,7 @@ static const struct setting_info rows[] = {
                            .heading = HEADING_SERVICE, .read = read_store_nodes,
                            .print = print_store_nodes },
     [ROW(WORKS)] = { "works", "REGEX",
-                     "a line that the service prints for each piece of work; it may have the "
+                     "a line that the leader prints for each piece of work; it may have the "
                      "groups lock, job and token",
                      VALUE_PATTERN, OWN(works), .is_option = true, .heading = HEADING_SERVICE,
                      .refusal = PATTERN_IN_FILE },

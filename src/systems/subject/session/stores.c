@@ -11,6 +11,7 @@
 #include "core/base/text.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
+#include "core/trace/node_names.h"
 #include "runtime/io/builtin.h"
 #include "runtime/session/programs.h"
 #include "systems/adapters.h"
@@ -160,11 +161,19 @@ enum err stores_check_options(struct settings *settings, struct err_info *info) 
     return stores_check_patterns(system_setup(settings), info);
 }
 
+/* Turns --names into a list, so that the nodes of the store keep their letters. */
+static void name_only_copies(struct settings *settings) {
+    struct text list = text_local(NODE_NAMES_BYTES);
+    node_names_add(settings->programs.names, set_all(settings->nodes), ",", &list);
+    text_copy(settings->programs.names, sizeof settings->programs.names, list.data);
+}
+
 enum err stores_add_nodes(const struct system_file *file, struct settings *settings,
                           struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
+    const int named = node_names_listed(settings->programs.names);
     if (!settings_have(settings, SETTING_NODES))
-        settings->nodes = SERVICE_COPIES;
+        settings->nodes = named > 0 ? (uint8_t)named : SERVICE_COPIES;
     settings->ring.count = 0; /* it would lack the nodes of the store */
 
     const enum err err = count_store_nodes(file, &settings->programs, info);
@@ -176,6 +185,8 @@ enum err stores_add_nodes(const struct system_file *file, struct settings *setti
                             settings->nodes, setup->store_nodes, plural(setup->store_nodes),
                             NODES_MAX, NODES_MAX - setup->store_nodes);
 
+    if (settings->programs.names[0] != '\0')
+        name_only_copies(settings);
     settings->nodes += setup->store_nodes;
     return ERR_NONE;
 }

@@ -18,6 +18,7 @@
 #include "core/base/text.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
+#include "core/trace/node_names.h"
 #include "core/trace/subject.h"
 #include "runtime/io/builtin.h"
 #include "runtime/program/launcher.h"
@@ -37,7 +38,9 @@
 #include "systems/subject/session/system_verbs.h"
 #include "systems/subject/subjects.h"
 #include "systems/subject/trace/action.h"
+#include "systems/subject/trace/app.h"
 #include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/writes.h"
 #include "systems/system.h"
 #include "systems/subject/session/stores.h"
 #include "systems/subject/trace/work.h"
@@ -293,6 +296,19 @@ static enum err choose_work(struct settings *settings, struct err_info *info) {
     return stores_check_patterns(setup, info);
 }
 
+static enum err check_host_names(const char *names, struct err_info *info) {
+    static const char *const taken[] = { "localhost", "store", APP_NAME, OUTSIDE_NAME };
+    for (uint8_t node = 0; node < node_names_listed(names); node++) {
+        for (size_t i = 0; i < COUNT_OF(taken); i++) {
+            if (text_equal(node_names_at(names, node).data, taken[i]))
+                return err_describe(info, ERR_USAGE, "--names: `%s` is the name of another host",
+                                    taken[i]);
+        }
+    }
+
+    return ERR_NONE;
+}
+
 static enum err check_commands(struct settings *settings, struct err_info *info) {
     const struct system_setup *setup = system_setup(settings);
 #ifndef __linux__
@@ -304,6 +320,8 @@ static enum err check_commands(struct settings *settings, struct err_info *info)
                                                               : choose_app(settings, info);
     if (err == ERR_NONE && settings->engine != ENGINE_THREADS)
         err = subject_refuse_simulation(header_of(settings).subject, info);
+    if (err == ERR_NONE)
+        err = check_host_names(settings->programs.names, info);
     if (err == ERR_NONE)
         err = programs_find(setup->state, info);
     if (err == ERR_NONE && !text_equal(setup->client, "none"))

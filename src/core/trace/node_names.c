@@ -1,0 +1,95 @@
+/* Checks and takes apart the value of --names. */
+#include "core/trace/node_names.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+
+int node_names_listed(const char *names) {
+    int commas = 0;
+    for (const char *at = names; *at != '\0'; at++)
+        commas += *at == ',';
+    return commas > 0 ? commas + 1 : 0;
+}
+
+/* A leading zero is kept for the width: "db01" counts on to "db10". */
+static struct short_text counted_name(const char *first, uint8_t node) {
+    const int length = (int)strlen(first);
+    const int number = node + (first[length - 1] == '1');
+    const int width = length > 1 && first[length - 2] == '0' ? 2 : 1;
+    return short_format("%.*s%s%d", length - width, first, width == 2 && number < 10 ? "0" : "",
+                        number);
+}
+
+struct short_text node_names_at(const char *names, uint8_t node) {
+    const int listed = node_names_listed(names);
+    if (listed == 0 && names[0] != '\0')
+        return counted_name(names, node);
+    if (node >= listed)
+        return (struct short_text){ { node_letter(node) } };
+
+    for (uint8_t i = 0; i < node; i++)
+        names += strcspn(names, ",") + 1;
+    return short_format("%.*s", (int)strcspn(names, ","), names);
+}
+
+void node_names_add(const char *names, struct node_set nodes, const char *separator,
+                    struct text *out) {
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (set_has(nodes, i))
+            text_addf(out, "%s%s", i > set_first(nodes) ? separator : "",
+                      node_names_at(names, i).data);
+    }
+}
+
+static bool is_host_name(const char *name) {
+    bool fits = isalpha((unsigned char)name[0]) && strlen(name) <= NODE_NAME_LENGTH_MAX;
+    for (const char *at = name; *at != '\0'; at++)
+        fits &= isalnum((unsigned char)*at) || strchr("-_.", *at) != NULL;
+    return fits;
+}
+
+/* Is the number at its end 0 or 1? */
+static bool can_count_up(const char *name) {
+    size_t stem = strlen(name) - 1;
+    if (name[stem] != '0' && name[stem] != '1')
+        return false;
+
+    while (stem > 0 && name[stem - 1] == '0')
+        stem--;
+    return stem > 0 && !isdigit((unsigned char)name[stem - 1]);
+}
+
+/* Host names that differ only in their case are the same. */
+static bool is_repeated(const char *names, uint8_t node) {
+    const struct short_text name = node_names_at(names, node);
+    const size_t length = strlen(name.data);
+    for (uint8_t i = 0; i < node; i++) {
+        const struct short_text other = node_names_at(names, i);
+        if (strlen(other.data) == length && text_find(other.data, length, name.data) == 0)
+            return true;
+    }
+
+    return false;
+}
+
+const char *node_names_problem(const char *names) {
+    const int listed = node_names_listed(names);
+    if (listed == 0 && !can_count_up(names))
+        return "expected the name of the first node, such as n0 or node1, or all names with commas";
+    if (listed > NODES_MAX)
+        return "there are more names than a cluster can have nodes";
+
+    for (uint8_t i = 0; i == 0 || i < listed; i++) {
+        if (!is_host_name(node_names_at(names, i).data))
+            return "a name begins with a letter, and has at most " TEXT_OF(
+                NODE_NAME_LENGTH_MAX) " letters, digits, `-`, `_` and `.`";
+        if (is_repeated(names, i))
+            return "two nodes would have the same name";
+    }
+
+    return NULL;
+}
