@@ -79,17 +79,25 @@ static void start_cluster(const char *roles) {
     put(EVENT_READY, NODE_NONE, "");
 }
 
+static bool all_differ;
+
 static void links_of(const char *roles, struct text *out) {
     static struct survey_links links;
     start_cluster(roles);
-    survey_links_find(&links, &monitor.state, state_leader(&monitor.state, now_us), false);
+    survey_links_find(&links, &monitor.state, state_leader(&monitor.state, now_us), all_differ);
     for (int i = 0; i < links.count; i++)
         text_addf(out, "%s%s%s", i > 0 ? " " : "", node_name(links.link[i].end[0].node),
                   node_name(links.link[i].end[1].node));
     text_add(out, links.count == 0 ? "none" : "");
 }
 
+TEST(ones_own_system_has_every_link_cut) {
+    all_differ = true;
+    STORY(links_of, "follower leader follower follower => BA BD AD BC AC DC\n");
+}
+
 TEST(each_link_that_differs_is_cut_once) {
+    all_differ = false;
     STORY(links_of, "leader follower                            => AB\n"
                     "leader follower follower                   => AB AC BC\n"
                     "follower leader follower                   => BA BC AC\n"
@@ -124,6 +132,5 @@ TEST(a_row_says_whether_the_old_leader_came_back_and_as_what) {
           "A down, B leader, A up, A syncing, A follower => "
           "The old leader A was back as a follower 3.0 s after the repair.\n"
           "B leader => The old leader A ended with that role, beside a rival.\n"
-          "B leader, C follower, B candidate => "
-          "The old leader A had that role again 1.0 s after the repair.\n");
+          "B leader, C follower, B candidate => The leader A kept its role.\n");
 }

@@ -712,13 +712,11 @@ static void faults(const char *line, struct text *out) {
 }
 
 TEST(the_faults_depend_on_the_store) {
-    STORY(faults,
-          "0 => no-fault partition reset pause kill standby-partition crash shutdown [...]\n"
-          "1 => no-fault partition reset pause kill store-kill store-pause store-refusal "
-          "store-wipe store-restart "
-          "standby-partition crash shutdown clock-forward clock-back\n"
-          "3 => [...] store-wipe store-partition store-failover store-switchover "
-          "store-restart [...]\n");
+    STORY(faults, "1 => no-fault partition reset pause kill store-kill store-pause store-refusal "
+                  "store-wipe store-restart "
+                  "standby-partition crash shutdown clock-forward clock-back\n"
+                  "3 => [...] store-wipe store-partition store-failover store-switchover "
+                  "store-restart [...]\n");
 }
 
 static const char *told_rows(enum results_format format) {

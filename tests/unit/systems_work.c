@@ -601,3 +601,51 @@ TEST(the_numbers_are_those_of_the_stretches) {
         assert_true(has_three || interval_us[SUMMARY_SPLIT_BRAIN] == split_us);
     }
 }
+
+/* ---- one's own election, in which D is a fourth node ---- */
+
+/* The fault, if there is one, strikes at 4000. */
+static void begin_election(bool is_belief, const char *fault) {
+    begin_service(is_belief, MS(1000));
+    header.subject = &subject_system;
+    system_setup(&header)->store_nodes = 0;
+    system_setup(&header)->has_roles_by_work = true;
+    text_copy(add(EVENT_ROLE, D, 0)->role_name, EVENT_WORD_BYTES, "follower");
+    if (fault != NULL)
+        assert_true(command_parse(fault, 4, &add(EVENT_COMMAND, NODE_NONE, MS(4000))->command));
+}
+
+static void rivals_after(const char *fault, struct text *out) {
+    begin_election(false, fault);
+    service("B works 0..200/100", out);
+    service("A works 1000..9000/100", out);
+    service("B works 5050..8050/100", out);
+    service("overlap 9000", out);
+}
+
+TEST(the_node_without_a_majority_is_blamed) {
+    STORY(
+        rivals_after,
+        "isolate B => B began to work without a majority, and did so beside A for 3.0 s\n"
+        "isolate A => A went on working without a majority, and did so beside B for 3.0 s\n"
+        "cut A B => A and B each reached a majority but not each other, and both worked for 3.0 s\n"
+        "cut C D => B began to work beside A, and both worked for 3.0 s\n");
+}
+
+TEST(the_first_election_is_no_split_brain_and_its_silence_no_usual_gap) {
+    begin_election(false, NULL);
+    STORY(service, "A works 0..1200/100\n"
+                   "B works 50..1150/100\n"
+                   "A works 2400..5000/100\n"
+                   "A works 6000..7000/100\n"
+                   "cost 7000 => down 1000, split 0\n");
+    assert_string_equal(violations, "");
+}
+
+TEST(a_split_brain_that_outlasts_the_start_fails) {
+    begin_election(true, NULL);
+    STORY(service, "A begins 100\n"
+                   "B begins 200\n"
+                   "overlap 4000 => A and B worked at once from the start, before any fault\n");
+    assert_non_null(strstr(violations, "A and B work at once"));
+}

@@ -20,6 +20,8 @@ enum survey_total {
 
 /* As SURVEY_FAILED_BY, the downtime is always the application's. */
 #define SURVEY_BY_APP SUMMARY_DOWNTIME
+/* As SURVEY_FAILED_BY: a real system has failed before its fault began. */
+#define SURVEY_BEFORE_FAULT SUMMARY_NUMBERS
 
 extern const struct results_kind survey_results;
 

@@ -157,6 +157,8 @@ static void tell_system(const struct campaign_run *run, struct entry *entry, str
         entry->figure[SURVEY_FAILED_BY] = SUMMARY_SPLIT_BRAIN;
     if (violated == PROPERTY_A1)
         entry->figure[SURVEY_FAILED_BY] = SURVEY_BY_APP;
+    if (violated == PROPERTY_S2 && row->fault_us == TIME_NEVER)
+        entry->figure[SURVEY_FAILED_BY] = SURVEY_BEFORE_FAULT;
 
     if (result->cause == CAUSE_EXPECTATION)
         describe_expectation(run, &words->reason);

@@ -55,7 +55,8 @@ const struct entry *survey_worst_entry(const struct results *results) {
 
 static void describe_worst(const struct entry *worst, struct text *out) {
     const struct summary *summary = &worst->summary;
-    const bool is_baseline = text_equal(worst->group, SURVEY_NO_FAULT);
+    const bool is_baseline = text_equal(worst->group, SURVEY_NO_FAULT) ||
+                             worst->figure[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT;
     const char *fault =
         text_temp("%s %s", strspn(worst->group, "aeiou") > 0 ? "an" : "a", worst->group);
 
