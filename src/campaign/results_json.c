@@ -112,7 +112,6 @@ static const struct saved_field told_summary_fields[] = {
     { "leadership", SAVED_ENUM, ALWAYS(summary, leadership), .words = leaderships },
     { "failover_due_us", SAVED_COUNT, IF_SET(summary, failover_due_us) },
     { "many_leaders", SAVED_FLAG, IF_SET(summary, has_many_leaders) },
-    { "polled", SAVED_FLAG, IF_SET(summary, is_polled) },
     { "counts_writes", SAVED_FLAG, IF_SET(summary, counts_writes) },
     { "stores_nothing", SAVED_FLAG, IF_SET(summary, stores_nothing) },
     { "acknowledged_writes", SAVED_COUNT, IF_SET(summary, acknowledged_writes) },

@@ -134,7 +134,7 @@ void sections_add_claims(struct document *document, const struct summary *summar
     if (summary->split_brain_us == SUMMARY_UNMEASURED)
         meaning = "It is unknown whether both could commit.";
     else if (is_split)
-        meaning = "Only the time in which both acknowledged writes counts as split brain.";
+        meaning = "Only the time in which both acted as the leader counts as split brain.";
     document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG, "%s for %s. %s",
                        summary->has_many_leaders ? "Two sides claimed to lead"
                                                  : "Two nodes claimed to lead",

@@ -79,6 +79,13 @@ def leases_overlap(said, holder, other, span):
     return {holder, other} <= now.leaders() and lasts(span, now.node[other].lease_until_us - now.t_us)
 
 
+def has_lingered(said, old, old_term, span, new, new_term):
+    node = said.before.node
+    return (node[old].lease_term == int(old_term) < int(new_term) == node[new].lease_term and
+            lasts(span, said.world.header["recover_us"]) and said.is_after_a_change(span) and
+            said.was_throughout(span, lambda m: {old, new} <= m.acting()))
+
+
 def nobody_recovers(said, but, span, after):
     now_us = said.event["t_us"] - 1
     faults_us = [event["t_us"] for event in said.world.of("command", "start", "stop", "hang", until_us=now_us)
@@ -100,9 +107,7 @@ VIOLATIONS = Sentences(
      lambda s, one, other, span: s.has_lasted(span, lambda m: {one, other} <= m.acting())),
     (r"single leader: <node> and <node> lead at once for more than <span>, and do not reach each other",
      lambda s, one, other, span: s.has_lasted(span, lambda m: {one, other} <= m.acting() and m.apart({one, other}))),
-    (r"recovery: <node> and <node> lead at once for more than <span>, and hear each other",
-     lambda s, one, other, span: s.is_after_a_change(span) and
-     s.was_throughout(span, lambda m: {one, other} <= m.acting() & m.neighbours(one))),
+    (r"recovery: <node> still leads in term <term>, for more than <span> beside <node> in term <term>", has_lingered),
     (r"vote and term: <node> fell from term <term> to <term>(: it was revived.*)?",
      lambda s, name, old, new, revived: int(old) > int(new) == s.world.event(s.event["cause_seq"]).get("term", s.now.node[name].term) and
      (not revived or s.now.node[name].life > 1)),

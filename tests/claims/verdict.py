@@ -1,4 +1,5 @@
 """The verdict of `run` and `explain`, as text, JSON and JUnit."""
+import itertools
 import json
 import re
 import xml.etree.ElementTree as xml
@@ -173,11 +174,37 @@ def line_complaints(lines, measures):
             yield from DETAILS.complaints(line, measures)
 
 
+def term_complaints(measures):
+    """What must fail by the rules for roles and terms, however they were reported."""
+    world = measures.world
+    if world.subject not in ("program", "system") or world.has_many_leaders:
+        return
+
+    limit_us = None if world.header.get("recover_assumed") else world.header.get("recover_us")
+    for old, new in itertools.permutations(world.names, 2) if limit_us else ():
+        def lingers(moment):
+            terms = moment.node[old].lease_term, moment.node[new].lease_term
+            return {old, new} <= moment.acting() and None not in terms and terms[0] < terms[1]
+
+        if measures.longest_us(lingers) > limit_us + 1:
+            yield from require(violates(measures, "L1") or violates(measures, "S2"), f"{old} lingers beyond --recover")
+
+    may_forget = world.header.get("no_durable_terms") or any(command.word in ("wipe", "disk", "call") for command in world.commands)
+    for name in () if may_forget else world.names:
+        reports = [event for event in world.of("role", "stop", node=name) if event["t_us"] >= measures.ready_us]
+        kept = 0
+        for event, following in zip(reports, reports[1:] + reports[-1:]):
+            if isinstance(event.get("term"), int) and event.get("role") not in (None, "starting", "unknown"):
+                yield from require(event["term"] >= kept or violates(measures, "S3"), f"the term of {name} falls")
+                if world.subject == "program" or following["t_us"] - event["t_us"] > 500_000:
+                    kept = event["term"]
+
+
 def text_complaints(output, measures):
     word, reason, rest = re.search(r"^(PASS|FAIL|OPEN) +\S+: (.*)\n((?:.*\n)*)", output, flags=re.M).groups()
     yield from require((word == "FAIL") == has_failed(measures.world), word)
     yield from REASONS.complaints(reason, measures)
-    if measures.world.subject == "system" and measures.claimed_us() - measures.split_brain()[1] >= 1_000_000:
+    if measures.claimed_us() - measures.split_brain()[1] >= 1_000_000:
         yield from require(re.match(r".*\n +(two nodes claimed|primaries were apart)", rest), "no word of two leaders below the numbers")
     yield from line_complaints([line.removeprefix(" " * 6) for line in rest.splitlines()], measures)
 
@@ -215,6 +242,7 @@ def junit_complaints(output, measures):
 
 def check(run, world):
     recorded = Measures(world, world.length_us)
+    yield from term_complaints(recorded)
     yield from text_complaints(runs.ringleader("explain", "-v", run.trace).stdout, recorded)
     if not run.words:
         yield from json_complaints(json.loads(runs.ringleader("explain", "--format", "json", run.trace).stdout)["runs"][0], recorded)

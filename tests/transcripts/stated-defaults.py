@@ -42,7 +42,7 @@ TRIED = [
 UNSEEN = {"memory", "timeout", "terms", "progress", "max-lost", "timeouts", "tells"}
 
 # What differs from run to run, or only tells what the command line was.
-NOISE = re.compile(r'"(seconds|search_us|bytes|options)":[^,]*| in [0-9.]+ s|"command":"[^"]*"')
+NOISE = re.compile(r'"(seconds|search_us|bytes|options)":[^,]*| in [0-9.]+ s|"command":"[^"]*"|"recover_assumed":true,')
 
 
 def output(*words):

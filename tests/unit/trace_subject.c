@@ -58,5 +58,5 @@ TEST(only_a_known_quorum_decides_which_properties_apply) {
                         "S1 S2 S3 S4 S5 S6 S7 S8 L1 L2 L3");
     assert_string_equal(judged_in(&subject_builtin, QUORUM_NONE), "S1 S2 S3 S6 S7 S8");
     assert_string_equal(judged_in(&subject_program, QUORUM_NONE), "S1 S2 S3 S6 S7 L1 L3 N1");
-    assert_string_equal(judged_in(&subject_system, QUORUM_NONE), "S2 S7 L1 L3 N1 W1");
+    assert_string_equal(judged_in(&subject_system, QUORUM_NONE), "S1 S2 S3 S7 L1 L3 N1 W1");
 }

@@ -20,7 +20,9 @@ enum { CLAIMS_MAX = 32 }; /* open at once; further ones are not judged */
 struct judge_programs {
     int64_t overlap_us; /* how long two nodes without terms may both lead */
     bool reports;       /* some node has reported its state, or stored a value */
-    bool reports_term, reports_lease, reports_leader;
+    bool reports_term;  /* a durable one */
+    bool reports_lease, reports_leader;
+    struct node_set emptied;         /* the nodes that may have lost their data at some time */
     char misnamed[EVENT_WORD_BYTES]; /* a role that probably should be `leader` */
     int64_t faulted_us;              /* the last fault, start or stop */
     int64_t leaderless_us;        /* since when no leader serves a majority; TIME_NEVER: one does */
@@ -46,7 +48,10 @@ struct judge_programs {
     } claim[CLAIMS_MAX];
     uint64_t last_id; /* of all messages sent so far */
     struct judged_program {
-        uint32_t term;             /* the last one it reported, or TERM_NONE */
+        uint32_t term;             /* the last durable one it reported, or TERM_NONE */
+        uint32_t kept_term;        /* the one that it must not fall below, or TERM_NONE */
+        int64_t confirm_us;        /* when the report of a poll will count, or TIME_NEVER */
+        bool has_disk_fault;       /* now */
         bool stored;               /* ever */
         bool disk_failed;          /* since it last stored something */
         bool restarted;            /* and has reported no term since */
@@ -71,6 +76,9 @@ struct subject_judge;
 
 /* The table of the functions below, with the hints of judge/hints.h. */
 extern const struct subject_judge program_judge;
+
+/* Takes note that a node may have lost its data, so that its terms may begin anew. */
+void judge_programs_lose_data(struct monitor *monitor, uint8_t at);
 
 /* The monitor calls the following.  They add the violations that they find to monitor->found. */
 

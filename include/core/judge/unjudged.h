@@ -11,6 +11,7 @@
 /* symbol, words */
 #define UNJUDGED_REASONS(X)                                                                        \
     X(TERM, "no node reports a term")                                                              \
+    X(DURABLE, "the system has no durable terms")                                                  \
     X(LEASE, "no node reports a lease")                                                            \
     X(LEADER, "no node reports whom it follows")                                                   \
     X(RECOVER, "give --recover")                                                                   \

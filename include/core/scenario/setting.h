@@ -50,7 +50,7 @@
     X(OVERLAP, AT(programs.overlap_us), LIMIT, "overlap", 0, "DUR",                                \
       "how long two may lead without terms, or work, at once")                                     \
     X(RECOVER, AT(programs.recover_us), TIMER, "recover", 0, "DUR",                                \
-      "fail without a leader this soon after the last fault")                                      \
+      "fail without a single leader this soon after a fault")                                      \
     X(VOTERS, AT(programs.voters), LIST, "voters", 0, "NODES",                                     \
       "which nodes of a program or real system vote: A,B,C (default: as they say, or all)")        \
     X(STABLE, AT(programs.stable), FLAG, "stable", 0, "",                                          \

@@ -30,12 +30,14 @@ struct programs {
     char names[NODE_NAMES_BYTES];        /* what programs call the nodes; see node_names.h */
     char leader_sends[EVENT_WORD_BYTES]; /* a node that sends this type of message leads, or "" */
     int64_t overlap_us, recover_us;      /* --overlap (0: default) and --recover (0: not judged) */
-    struct node_set voters;              /* with which the run begins; empty: not given */
-    bool stable;                         /* --stable: L3 (stability) is judged */
-    struct kinds kinds;                  /* the nodes that are no members */
-    char leaders[8];                     /* "many", "one" or ""; see programs_have_many_leaders() */
-    int64_t patience_us;                 /* see header_patience_us(); not in the trace */
-    OWN_ROOM(16384);                     /* the rest of the subject's setup */
+    bool is_recover_assumed;             /* a search has chosen recover_us, and not the user */
+    bool lacks_durable_terms; /* the nodes' numbers may fall or repeat, like a timeline */
+    struct node_set voters;   /* with which the run begins; empty: not given */
+    bool stable;              /* --stable: L3 (stability) is judged */
+    struct kinds kinds;       /* the nodes that are no members */
+    char leaders[8];          /* "many", "one" or ""; see programs_have_many_leaders() */
+    int64_t patience_us;      /* see header_patience_us(); not in the trace */
+    OWN_ROOM(16384);          /* the rest of the subject's setup */
 };
 
 struct trace_header {

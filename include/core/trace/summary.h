@@ -77,7 +77,6 @@ struct summary {
     enum leadership leadership;
     bool has_many_leaders; /* then claimed_us is for how long primaries were apart */
     bool counts_writes;    /* it is measured by writes, so that some can be lost */
-    bool is_polled;        /* the nodes were asked for their roles from time to time */
     bool stores_nothing;   /* the writes are not kept, so lost_writes stays unmeasured */
     uint64_t acknowledged_writes;
     int64_t repeated_writes; /* carried out more than once; may be SUMMARY_UNMEASURED */
@@ -128,8 +127,8 @@ struct summary summary_of_app(const struct summary *self);
 /* Is there no failover time because the leader has stayed, or because primaries are left? */
 bool summary_needed_no_failover(const struct summary *self);
 
-/* Did two polled nodes claim to lead for longer than the split brain and the polling of
- * their roles explain?  The numbers alone then look better than the run was. */
+/* Did two nodes claim to lead for at least a second more than the split brain, which neither a
+ * handover nor polling explains?  The numbers alone then look better than the run was. */
 bool summary_hides_claims(const struct summary *self);
 
 /* Can the downtime still rise?  It can until the writes are read back, because a write that turns

@@ -89,6 +89,7 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "kinds": " ".join(_kinds(system)),
         "voters": " ".join(system.voters),
         "leaders": system.has_many_leaders and "many",
+        "durable-terms": not system.has_durable_terms and "no",
         "failover": f"{min(math.ceil(system.failover_s()), _LONGEST_FAILOVER_S)}s",
         "overlap": system.overlap_s and _duration(system.overlap_s),
         "timeouts": not system.has_short_timeouts and "default",

@@ -828,6 +828,7 @@ static void summarize(struct explorer *self) {
      * have led without leases.  The search does not ask that. */
     if (check->broken == PROPERTY_L1)
         check->header.programs.recover_us = STUCK_US;
+    check->header.programs.is_recover_assumed = true;
     check->header.programs.overlap_us = (check->steps + 1) * PROGRAM_CHECK_STEP_US +
                                         check->config.until_ms * US_PER_MS * check->method.timed;
 }

@@ -86,19 +86,23 @@ static int64_t lost_before_us(const struct survey_row *row, const struct writes 
     return writes_cost(writes, 0, row->fault_us).paused_us - row->down_before_us;
 }
 
-/* Writes the most important thing that the numbers do not show, if there is one. */
+/* Writes what the numbers do not show: a leader that lingered, and the most important other thing.
+ */
 static void describe_hidden(const struct campaign_run *run, struct text *out) {
     const struct survey_row *row = run->own;
     const struct summary *summary = &run->result.verdict.summary;
     const int64_t before_us = lost_before_us(row, &system_state(&run->result.account)->writes);
     const bool has_split = summary->split_brain_us > 0;
 
+    if (!has_split && summary_hides_claims(summary)) {
+        summary_describe_claims(summary, out);
+        text_add_char(out, '\n');
+    }
+
     if (run->result.account.hint[0] != '\0')
         text_addf(out, "%s", run->result.account.hint);
     else if (!has_split && summary->counts_writes && client_summary(summary)->stale_reads > 0)
         summary_describe_stale(summary, out);
-    else if (!has_split && summary_hides_claims(summary))
-        summary_describe_claims(summary, out);
     else if (row->down_before_us > SURVEY_BEFORE_US / 2)
         text_add(out, "writes took more than half a second even before the fault");
     else if (before_us >= US_PER_S)

@@ -17,6 +17,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/scenario.h"
+#include "core/trace/header.h"
 #include "runtime/io/version.h"
 #include "runtime/program/pool.h"
 #include "runtime/session/programs.h"
@@ -33,6 +34,17 @@ struct rerun {
     int faults;
 };
 
+/* A `recover` in a scenario is the user's demand, so one that the search has assumed is kept only
+ * if the failure needs it. */
+static struct trace_header rerun_header(const struct trial *trial) {
+    struct trace_header header = plan_header(&trial->done, program_version);
+    if (header.programs.is_recover_assumed && trial->violation.property != PROPERTY_L1)
+        header.programs.recover_us = 0;
+
+    header.programs.is_recover_assumed = false;
+    return header;
+}
+
 /* Programs get new processes, as they will from `run`. */
 static struct rerun rerun_play(const struct failed_seed *self) {
     const struct fault_plan *done = &self->trial->done;
@@ -43,7 +55,7 @@ static struct rerun rerun_play(const struct failed_seed *self) {
     if (done->programs != NULL)
         pool_start_afresh(&programs_launcher);
 
-    const struct run_spec spec = { plan_header(done, program_version), rerun.scenario,
+    const struct run_spec spec = { rerun_header(self->trial), rerun.scenario,
                                    .wants_account = true };
     rerun.run = campaign_play_one(&(struct campaign){ 0 }, &spec);
     self->reporter->results.lacks_memory |= rerun.run == NULL;

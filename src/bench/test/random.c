@@ -200,6 +200,7 @@ static void prepare_programs(struct random_search *self, struct plan_options *op
     const struct test_request *request = self->request;
     struct results *results = &self->reporter->results;
     self->programs = request->settings->programs;
+    self->programs.is_recover_assumed = self->programs.recover_us == 0;
     self->programs.recover_us = simulated_recover_us(request);
 
     options->programs = &self->programs;

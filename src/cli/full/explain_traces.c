@@ -88,8 +88,10 @@ static void replace_limits(struct trace_header *header, const struct settings *l
     header->programs.stable |= limits->programs.stable;
     if (settings_have(limits, SETTING_OVERLAP))
         header->programs.overlap_us = limits->programs.overlap_us;
-    if (settings_have(limits, SETTING_RECOVER))
+    if (settings_have(limits, SETTING_RECOVER)) {
         header->programs.recover_us = limits->programs.recover_us;
+        header->programs.is_recover_assumed = false;
+    }
     if (settings_have(limits, SETTING_MAX_DOWNTIME))
         header->max_downtime_us = limits->max_downtime_us;
 }

@@ -7,10 +7,11 @@
  *                           most `overlap`
  *   S3 (vote and term)      with terms: a node's term never falls, not even after a restart
  *   S6 (known leader)       a node that is followed leads, or may have been chosen to
- *   L1 (recovery)           with `recover`: there is a leader that soon after the last fault
+ *   L1 (recovery)           with `recover`: there is a leader that soon after the last fault, and
+ *                           one of an older term lingers for no longer
  *
- * `overlap` and `recover` are durations that the user gives.  To nodes that are polled, only N1,
- * L1 and (with `overlap`) S2 apply.
+ * `overlap` and `recover` are durations that the user gives.  The rules are the same for nodes that
+ * are polled, but their reports need confirmation, and come too late for S6.
  */
 #include "core/judge/judge_programs.h"
 
@@ -49,25 +50,31 @@
 #define ANSWER_US (25 * US_PER_MS)
 /* A run is extended by at most this much to wait for a message. */
 #define WAIT_MAX_US (10 * US_PER_S)
+/* A poll may read a role and a term at different moments, or a term that is not yet on the disk.
+ * Its report is confirmed when it has stood for this long, which takes two more polls. */
+#define CONFIRM_US (500 * US_PER_MS)
 
 void judge_programs_init(struct monitor *monitor) {
-    /* Polled members report too late for any default of `overlap`, so they have no limit. */
     const struct elect_config *elect = &monitor->header.elect;
     struct judge_programs *self = &monitor->programs;
     *self = (struct judge_programs){ .late_us = TIME_NEVER };
     if (monitor->header.programs.overlap_us > 0)
         self->overlap_us = monitor->header.programs.overlap_us;
-    else if (monitor->header.subject->is_polled)
-        self->overlap_us = TIME_NEVER;
     else
         self->overlap_us = time_max(OVERLAP_HOPS * elect->timers.hop_us, OVERLAP_MIN_US);
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         self->node[i].term = TERM_NONE;
+        self->node[i].kept_term = TERM_NONE;
+        self->node[i].confirm_us = TIME_NEVER;
         self->node[i].sent_us = TIME_PAST;
         self->node[i].missed_us = TIME_PAST;
         self->node[i].leads_us = TIME_NEVER;
     }
+}
+
+static bool applies(const struct monitor *monitor, enum property property) {
+    return property_applies(property, monitor->header.subject, monitor->header.elect.policy);
 }
 
 /* Can an election be expected to succeed: is a majority of the voters awake and connected, and no
@@ -79,34 +86,88 @@ static bool is_calm(const struct state *state) {
 
 /* ---- S1 (election safety) and S3 (vote and term) ---- */
 
-/* Notes for S6 (known leader) that the event's node leads its term: that refutes the claims about
- * other nodes in this term, but no earlier than now. */
-static void note_rival(struct judge_programs *self, const struct event *event) {
+/* Are the numbers that the nodes report durable terms of the election under test? */
+static bool has_durable_terms(const struct monitor *monitor) {
+    return !monitor->header.programs.lacks_durable_terms && !monitor->state.has_many_leaders &&
+           applies(monitor, PROPERTY_S3);
+}
+
+/* Notes for S6 (known leader) that a node leads a term: that refutes the claims about other nodes
+ * in this term, but no earlier than now. */
+static void note_rival(struct judge_programs *self, uint8_t leader, uint32_t term, int64_t now_us) {
     for (int i = 0; i < self->claim_count; i++) {
         struct follow_claim *claim = &self->claim[i];
-        if (claim->term != event->term || claim->rival != NODE_NONE)
+        if (claim->term != term || claim->rival != NODE_NONE)
             continue;
 
-        claim->rival = event->node;
-        claim->due_us = time_max(claim->due_us, event->t_us);
+        claim->rival = leader;
+        claim->due_us = time_max(claim->due_us, now_us);
     }
 }
 
-/* Records that the event's node leads, and reports S1 (election safety) for each other node that
- * has led the same term. */
-static void judge_leader(struct monitor *monitor, const struct event *event) {
-    monitor->programs.node[event->node].ever_led = true;
-    if (monitor->state.subject->is_polled || event->term == TERM_NONE)
+/* Records that a node leads, and reports S1 (election safety) for each other node that has led the
+ * same term. */
+static void judge_leader(struct monitor *monitor, uint8_t leader, uint32_t term) {
+    struct judged_program *node = &monitor->programs.node[leader];
+    node->ever_led = true;
+    if (term == TERM_NONE)
         return;
 
-    note_rival(&monitor->programs, event);
+    note_rival(&monitor->programs, leader, term, monitor->state.now_us);
 
-    const struct node_set rivals = judge_safety_lead(&monitor->safety, event->node, event->term);
+    const struct node_set rivals = judge_safety_lead(&monitor->safety, leader, term);
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
         if (!set_has(rivals, i))
             continue;
-        violations_add(&monitor->found, PROPERTY_S1, "%s leads in term %s, in which %s has led",
-                       node_name(event->node), short_term(event->term).data, node_name(i));
+
+        struct violations *found = &monitor->found;
+        struct text text = node->confirm_us < found->t_us
+                               ? violations_add_overdue(found, node->confirm_us, PROPERTY_S1, "%s",
+                                                        node_name(leader))
+                               : violations_add(found, PROPERTY_S1, "%s", node_name(leader));
+        text_addf(&text, " leads in term %s, in which %s has led", short_term(term).data,
+                  node_name(i));
+    }
+}
+
+/* Does the node's last report tell its present state? */
+static bool is_answering(const struct state *state, uint8_t node) {
+    const char *role = state->node[node].role_name;
+    return !state->subject->is_polled ||
+           (set_has(set_minus(state_awake(state), state->partly_down), node) &&
+            !text_equal(role, ROLE_NAME_STARTING) && !text_equal(role, ROLE_NAME_UNKNOWN));
+}
+
+/* Holds a polled node to its last report from now on. */
+static void confirm_report(struct monitor *monitor, uint8_t at) {
+    struct judged_program *node = &monitor->programs.node[at];
+    if (has_durable_terms(monitor) && is_answering(&monitor->state, at)) {
+        if (!node->has_disk_fault)
+            node->kept_term = node->term;
+        if (monitor->state.node[at].role == ROLE_LEADER)
+            judge_leader(monitor, at, node->term);
+    }
+
+    node->confirm_us = TIME_NEVER;
+}
+
+void judge_programs_lose_data(struct monitor *monitor, uint8_t at) {
+    struct judge_programs *self = &monitor->programs;
+    self->node[at].kept_term = TERM_NONE;
+    self->node[at].confirm_us = TIME_NEVER;
+    self->node[at].stored = false;
+
+    self->emptied = set_with(self->emptied, at);
+    if (!state_is_majority(&monitor->state, self->emptied))
+        return;
+
+    /* A majority may now elect anew in any term.  Only a leader that goes on keeps its own. */
+    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+        if (i != at && monitor->state.node[i].role == ROLE_LEADER)
+            continue;
+
+        monitor->safety.node[i].led = (struct term_set){ 0 };
+        self->node[i].maybe_led_any |= self->node[i].ever_led;
     }
 }
 
@@ -123,27 +184,56 @@ static bool may_mean_leader(const char *role) {
     return false;
 }
 
-/* Judges a program's report of its role and term.  A term that falls breaks S3 (vote and term);
- * a new leader is checked for S1 (election safety). */
+/* Reports S3 (vote and term) for a node whose term has fallen to that of the event. */
+static void report_fall(struct monitor *monitor, const struct event *event) {
+    const struct judged_program *node = &monitor->programs.node[event->node];
+    struct text text = violations_add(&monitor->found, PROPERTY_S3, "%s fell from term %s to %s",
+                                      node_name(event->node), short_term(node->kept_term).data,
+                                      short_term(event->term).data);
+    if (!node->restarted)
+        return;
+
+    text_add(&text, ": it was revived");
+    if (!monitor->state.subject->speaks_node_protocol)
+        text_add(&text, ", and had not lost its disk");
+    else if (node->disk_failed)
+        text_add(&text, ", and had stored nothing since its disk failed");
+    else if (node->stored)
+        text_add(&text, " and did not restore the term from what it had stored");
+    else
+        text_add(&text, " and had stored nothing");
+}
+
+/* Judges the term in a report of a role. */
+static void judge_term(struct monitor *monitor, const struct event *event) {
+    struct judged_program *node = &monitor->programs.node[event->node];
+    if (term_is_newer(node->kept_term, event->term)) {
+        report_fall(monitor, event);
+        node->kept_term = event->term;
+    }
+
+    if (!monitor->state.subject->is_polled)
+        node->kept_term = event->term;
+    else if (event->term != node->term || node->restarted || event->role == ROLE_LEADER)
+        node->confirm_us = event->t_us + CONFIRM_US;
+
+    monitor->programs.reports_term = true;
+    node->term = event->term;
+    node->restarted = false;
+}
+
+/* Judges a node's word that it leads, unless that awaits confirm_report(). */
+static void judge_lead(struct monitor *monitor, const struct event *event) {
+    if (!monitor->state.subject->is_polled)
+        judge_leader(monitor, event->node, event->term);
+}
+
+/* Judges a report of a role and a term. */
 static void judge_role(struct monitor *monitor, const struct event *event) {
     struct judged_program *node = &monitor->programs.node[event->node];
-    if (event->term != TERM_NONE && !monitor->state.subject->is_polled) {
-        if (term_is_newer(node->term, event->term)) {
-            const char *why = node->disk_failed ? ", and had stored nothing since its disk failed"
-                              : node->stored
-                                  ? " and did not restore the term from what it had stored"
-                                  : " and had stored nothing";
-            struct text text = violations_add(
-                &monitor->found, PROPERTY_S3, "%s fell from term %s to %s", node_name(event->node),
-                short_term(node->term).data, short_term(event->term).data);
-            if (node->restarted)
-                text_addf(&text, ": it was revived%s", why);
-        }
-
-        monitor->programs.reports_term = true;
-        node->term = event->term;
-        node->restarted = false;
-    }
+    if (event->term != TERM_NONE && has_durable_terms(monitor) &&
+        is_answering(&monitor->state, event->node))
+        judge_term(monitor, event);
 
     /* `misnamed` is kept for the monitor's hint on why nobody leads.  A node that has `led` and
      * calls itself leader again may only be telling of a higher term, so it is not yet taken to
@@ -152,9 +242,21 @@ static void judge_role(struct monitor *monitor, const struct event *event) {
         if (may_mean_leader(event->role_name))
             memcpy(monitor->programs.misnamed, event->role_name, sizeof event->role_name);
     } else if (!monitor->state.node[event->node].led) {
-        judge_leader(monitor, event);
+        judge_lead(monitor, event);
     } else if (event->term != TERM_NONE) {
         term_set_add(&node->maybe_led, event->term); /* a LEASE follows if it leads this term */
+    }
+}
+
+/* Notes which disks a `disk` command keeps from storing a term. */
+static void track_disks(struct judge_programs *self, const struct command *command) {
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (!set_has(command->who, i))
+            continue;
+
+        self->node[i].disk_failed |= command->fails;
+        self->node[i].has_disk_fault =
+            command->fails || command->hangs || command->is_full || command->delay_us > 0;
     }
 }
 
@@ -212,63 +314,109 @@ static void judge_lease(struct monitor *monitor, uint8_t holder) {
     }
 }
 
-/* Returns by when one of two nodes that both lead must step down.  Returns TIME_NEVER if they do
- * not both lead, a lease ends first, or the overlap has been reported.
- *
- * Without terms an old leader cannot be told from a new one, so the limit is `overlap`.  With
- * terms the old one may just not know yet; but with `recover` it must find out if the two are
- * connected. */
-static int64_t overlap_deadline_us(const struct monitor *monitor, uint8_t one, uint8_t other) {
+/* Of two leaders, returns the one whose term is older, or NODE_NONE. */
+static uint8_t older_leader(const struct state *state, uint8_t a, uint8_t b) {
+    const uint32_t one = state->node[a].lease_term, other = state->node[b].lease_term;
+    if (one == TERM_NONE || other == TERM_NONE || one == other || state->has_many_leaders)
+        return NODE_NONE;
+    return one < other ? a : b;
+}
+
+/* Returns when two nodes that both lead since from_us break S2 (single leader), or TIME_NEVER.
+ * Durable terms fence the older leader, unless it relies on a lease. */
+static int64_t split_deadline_us(const struct monitor *monitor, uint8_t a, uint8_t b,
+                                 int64_t from_us) {
     const struct judge_programs *self = &monitor->programs;
-    const struct judged_program *a = &self->node[one], *b = &self->node[other];
-    /* The overlap began when the later of the two began to lead. */
-    const int64_t from_us = time_max(a->leads_us, b->leads_us);
-    if (from_us == TIME_NEVER || set_has(a->overlaps, other))
-        return TIME_NEVER;
 
     /* Primaries are rivals only while they are apart, which a fault has brought about. */
     if (monitor->state.has_many_leaders)
-        return state_leads_with(&monitor->state, one, other)
+        return state_leads_with(&monitor->state, a, b)
                    ? TIME_NEVER
                    : time_plus(time_max(from_us, self->faulted_us), self->overlap_us);
 
-    int64_t end_us = time_plus(from_us, self->overlap_us);
-    if (a->term != TERM_NONE && b->term != TERM_NONE) {
-        const int64_t recover_us = monitor->header.programs.recover_us;
-        const bool connected = set_has(cuts_mutual(&monitor->state.cuts, one), other);
-        if (recover_us == 0 || !connected || !is_calm(&monitor->state))
-            return TIME_NEVER;
-        end_us = time_plus(time_max(from_us, self->faulted_us), recover_us);
-    }
-
-    return end_us < time_min(a->lease_us, b->lease_us) ? end_us : TIME_NEVER;
+    const uint8_t older = older_leader(&monitor->state, a, b);
+    const bool has_lease = older != NODE_NONE && self->node[older].lease_us != TIME_NEVER;
+    const bool have_terms = self->node[a].term != TERM_NONE && self->node[b].term != TERM_NONE;
+    return have_terms && !has_lease ? TIME_NEVER : time_plus(from_us, self->overlap_us);
 }
 
-/* Reports each pair of leaders that is past its deadline.  Without terms that breaks
- * S2 (single leader).  With terms it is safe, but the old leader is too slow to step down,
- * which breaks L1 (recovery). */
-static void judge_overlaps(struct monitor *monitor) {
+/* Likewise for L1 (recovery), which a leader of an older term breaks by lingering. */
+static int64_t linger_deadline_us(const struct monitor *monitor, uint8_t a, uint8_t b,
+                                  int64_t from_us) {
+    const struct programs *limits = &monitor->header.programs;
+    const struct state *state = &monitor->state;
+    if (limits->recover_us == 0 || older_leader(state, a, b) == NODE_NONE)
+        return TIME_NEVER;
+    if (!limits->is_recover_assumed)
+        return time_plus(from_us, limits->recover_us);
+
+    /* Nobody has demanded that it steps down before it can hear of its successor. */
+    if (!set_has(cuts_mutual(&state->cuts, a), b) || !is_calm(state))
+        return TIME_NEVER;
+    return time_plus(time_max(from_us, monitor->programs.faulted_us), limits->recover_us);
+}
+
+/* By when one of two leaders must step down, and what they break otherwise. */
+struct overlap_limit {
+    int64_t deadline_us;
+    enum property property;
+};
+
+/* The deadline is TIME_NEVER if they do not both lead, a lease ends first, or the overlap has been
+ * reported. */
+static struct overlap_limit limit_of_overlap(const struct monitor *monitor, uint8_t one,
+                                             uint8_t other) {
+    const struct judged_program *a = &monitor->programs.node[one];
+    const struct judged_program *b = &monitor->programs.node[other];
+    /* The overlap began when the later of the two began to lead. */
+    const int64_t from_us = time_max(a->leads_us, b->leads_us);
+    if (from_us == TIME_NEVER || set_has(a->overlaps, other))
+        return (struct overlap_limit){ .deadline_us = TIME_NEVER };
+
+    const int64_t split_us = split_deadline_us(monitor, one, other, from_us);
+    const int64_t end_us = time_min(split_us, linger_deadline_us(monitor, one, other, from_us));
+    return (struct overlap_limit){
+        .deadline_us = end_us < time_min(a->lease_us, b->lease_us) ? end_us : TIME_NEVER,
+        .property = end_us == split_us ? PROPERTY_S2 : PROPERTY_L1,
+    };
+}
+
+static void report_split(struct monitor *monitor, uint8_t a, uint8_t b, int64_t deadline_us) {
     struct judge_programs *self = &monitor->programs;
+    struct text text = violations_add_overdue(&monitor->found, deadline_us, PROPERTY_S2,
+                                              "%s and %s lead at once", node_name(b), node_name(a));
+    if (self->overlap_us != OVERLAP_ANY_US)
+        text_addf(&text, " for more than %s", short_time(self->overlap_us).data);
+    if (monitor->state.has_many_leaders)
+        text_add(&text, ", and do not reach each other");
+
+    self->overlapped_apart |= !set_has(cuts_mutual(&monitor->state.cuts, a), b);
+}
+
+static void report_lingering(struct monitor *monitor, uint8_t a, uint8_t b, int64_t deadline_us) {
+    const struct state *state = &monitor->state;
+    const uint8_t older = older_leader(state, a, b), newer = older == a ? b : a;
+
+    violations_add_overdue(&monitor->found, deadline_us, PROPERTY_L1,
+                           "%s still leads in term %s, for more than %s beside %s in term %s",
+                           node_name(older), short_term(state->node[older].lease_term).data,
+                           short_time(monitor->header.programs.recover_us).data, node_name(newer),
+                           short_term(state->node[newer].lease_term).data);
+}
+
+/* Reports each pair of leaders that is past its deadline. */
+static void judge_overlaps(struct monitor *monitor) {
     for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
         for (uint8_t b = 0; b < a; b++) {
-            const int64_t deadline_us = overlap_deadline_us(monitor, a, b);
-            if (!violations_is_overdue(&monitor->found, deadline_us))
+            const struct overlap_limit limit = limit_of_overlap(monitor, a, b);
+            if (!violations_is_overdue(&monitor->found, limit.deadline_us))
                 continue;
 
-            const bool many = monitor->state.has_many_leaders;
-            const bool terms =
-                !many && self->node[a].term != TERM_NONE && self->node[b].term != TERM_NONE;
-            const int64_t limit_us = terms ? monitor->header.programs.recover_us : self->overlap_us;
-            struct text text = violations_add_overdue(
-                &monitor->found, deadline_us, terms ? PROPERTY_L1 : PROPERTY_S2,
-                "%s and %s lead at once", node_name(b), node_name(a));
-            if (limit_us != OVERLAP_ANY_US)
-                text_addf(&text, " for more than %s%s", short_time(limit_us).data,
-                          terms ? ", and hear each other" : "");
-            if (many)
-                text_add(&text, ", and do not reach each other");
-            mark_overlap(self, a, b);
-            self->overlapped_apart |= !terms && !set_has(cuts_mutual(&monitor->state.cuts, a), b);
+            if (limit.property == PROPERTY_S2)
+                report_split(monitor, a, b, limit.deadline_us);
+            else
+                report_lingering(monitor, a, b, limit.deadline_us);
+            mark_overlap(&monitor->programs, a, b);
         }
     }
 }
@@ -472,8 +620,10 @@ static void on_resume_or_stop(struct judge_programs *self, const struct event *e
             claim->missed = true;
     }
 
-    if (event->kind == EVENT_RESUME)
+    if (event->kind == EVENT_RESUME) {
+        node->confirm_us = time_max(node->confirm_us, event->t_us + CONFIRM_US);
         return;
+    }
 
     /* An answer lasts until its value is stored. */
     if (node->hung_sender)
@@ -663,6 +813,12 @@ void judge_programs_time(struct monitor *monitor, int64_t now_us) {
     if (!state_is_ready(&monitor->state))
         return;
 
+    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+        if (!monitor->state.node[i].paused &&
+            violations_is_overdue(&monitor->found, monitor->programs.node[i].confirm_us))
+            confirm_report(monitor, i);
+    }
+
     judge_overlaps(monitor);
     judge_recovery(monitor, now_us);
     judge_claims(monitor);
@@ -687,18 +843,21 @@ static void judge_report(struct monitor *monitor, const struct event *event) {
     switch (event->kind) {
     case EVENT_START:
         self->faulted_us = event->t_us;
-        /* A node cannot know the terms of a disk that it has lost, so S3 begins anew. */
         if (state->node[at].began_empty) {
             self->node[at].term = TERM_NONE;
-            self->node[at].stored = false;
+            judge_programs_lose_data(monitor, at);
         }
+        break;
+    case EVENT_READY: /* the nodes agree, which confirms their reports */
+        for (uint8_t i = 0; i < state->elect.nodes; i++)
+            confirm_report(monitor, i);
         break;
     case EVENT_COMMAND:
         /* A command is a fault if it does something to nodes or links. */
         if (command_disturbs(&event->command))
             self->faulted_us = event->t_us;
-        for (uint8_t i = 0; event->command.kind == COMMAND_DISK && i < state->elect.nodes; i++)
-            self->node[i].disk_failed |= event->command.fails && set_has(event->command.who, i);
+        if (event->command.kind == COMMAND_DISK)
+            track_disks(self, &event->command);
         break;
     case EVENT_HANG:
         /* If it has just sent a message, the disk hangs in the middle of that same answer. */
@@ -735,7 +894,7 @@ static void judge_report(struct monitor *monitor, const struct event *event) {
         judge_role(monitor, event);
         break;
     case EVENT_LEASE:
-        judge_leader(monitor, event);
+        judge_lead(monitor, event);
         judge_lease(monitor, at);
         break;
     case EVENT_FOLLOW:
@@ -801,10 +960,21 @@ int64_t judge_programs_open_us(const struct monitor *monitor, int64_t asked_us) 
             time_max(open_us, claim->coming > 0 ? claim->made_us + WAIT_MAX_US : claim->due_us);
     }
 
+    /* S1 (election safety): a second leader of a term awaits its confirmation. */
+    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+        const struct judged_program *node = &self->node[i];
+        if (node->leads_us == TIME_NEVER || node->confirm_us - CONFIRM_US > asked_us)
+            continue;
+
+        const uint8_t first = leader_of_term(monitor, node->term);
+        if (first != NODE_NONE && first != i)
+            open_us = time_max(open_us, node->confirm_us);
+    }
+
     /* Pairs of nodes that both lead. */
     for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
         for (uint8_t b = 0; b < a; b++) {
-            const int64_t end_us = overlap_deadline_us(monitor, a, b);
+            const int64_t end_us = limit_of_overlap(monitor, a, b).deadline_us;
             const int64_t from_us = time_max(self->node[a].leads_us, self->node[b].leads_us);
             if (end_us != TIME_NEVER && from_us <= asked_us)
                 open_us = time_max(open_us, end_us);
@@ -821,19 +991,16 @@ struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t n
 
     if (!state_is_ready(state)) {
         out.why[PROPERTY_S2] = UNJUDGED_UNSTARTED;
-    } else if (state->subject->is_polled) {
-        if (self->overlap_us == TIME_NEVER)
-            out.why[PROPERTY_S2] = UNJUDGED_OVERLAP;
     } else {
         for (int i = 0; i < PROPERTY_COUNT && !self->reports_term; i++) {
-            if ((property_info(i)->traits & NEEDS_TERMS) != 0)
-                out.why[i] = UNJUDGED_TERM;
+            if ((property_info(i)->traits & NEEDS_TERMS) != 0 && applies(monitor, i))
+                out.why[i] = has_durable_terms(monitor) ? UNJUDGED_TERM : UNJUDGED_DURABLE;
         }
 
         /* With terms, two leaders at once are legal, so only leases could break S2. */
         if (self->reports_term && !self->reports_lease)
             out.why[PROPERTY_S2] = UNJUDGED_LEASE;
-        if (!self->reports_leader)
+        if (!self->reports_leader && applies(monitor, PROPERTY_S6))
             out.why[PROPERTY_S6] = UNJUDGED_LEADER;
     }
 

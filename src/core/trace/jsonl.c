@@ -158,6 +158,8 @@ static const struct json_field header_fields[] = {
     FIELD("leader_sends", TEXT, programs.leader_sends, SET),
     TIME("overlap_us", programs.overlap_us, SET),
     TIME("recover_us", programs.recover_us, SET),
+    FIELD("recover_assumed", BOOL, programs.is_recover_assumed, SET),
+    FIELD("no_durable_terms", BOOL, programs.lacks_durable_terms, SET),
     FIELD("voters", SET, programs.voters, SET),
     FIELD("stable", BOOL, programs.stable, SET),
     TIME("max_downtime_us", max_downtime_us, SET),

@@ -62,7 +62,6 @@ static struct summary measure(const struct summary_source *source, const struct 
                               const struct availability *availability, int64_t now_us) {
     struct summary self = summary_unmeasured();
     self.has_many_leaders = availability->failovers.has_many_leaders;
-    self.is_polled = state->subject->is_polled;
     self.source = source;
     self.leadership = LEADERSHIP_NEVER;
 
@@ -212,7 +211,7 @@ bool summary_needed_no_failover(const struct summary *self) {
 }
 
 bool summary_hides_claims(const struct summary *self) {
-    return self->is_polled && self->claimed_us - time_max(self->split_brain_us, 0) >= US_PER_S;
+    return self->claimed_us - time_max(self->split_brain_us, 0) >= US_PER_S;
 }
 
 bool summary_downtime_is_provisional(const struct summary *self) {

@@ -16,10 +16,9 @@
 #include "systems/subject/tui/service.h"
 #include "systems/subject/tui/system.h"
 
-/* From outside, too little is seen of terms, votes and leases to judge these. */
+/* From outside, too little is seen of votes and leases to judge these. */
 #define UNSEEN_PROPERTIES                                                                          \
-    (PROPERTY_BIT(S1) | PROPERTY_BIT(S3) | PROPERTY_BIT(S4) | PROPERTY_BIT(S5) |                   \
-     PROPERTY_BIT(S6) | PROPERTY_BIT(S8) | PROPERTY_BIT(L2))
+    (PROPERTY_BIT(S4) | PROPERTY_BIT(S5) | PROPERTY_BIT(S6) | PROPERTY_BIT(S8) | PROPERTY_BIT(L2))
 
 const struct subject subject_system = {
     .name = "system",
@@ -52,7 +51,8 @@ const struct subject subject_service = {
     .tell = &service_tell,
     .tui = &service_tui,
     .report = &service_report,
-    .exempt_properties = UNSEEN_PROPERTIES,
+    /* Only its store has terms, and that is not under test. */
+    .exempt_properties = UNSEEN_PROPERTIES | PROPERTY_BIT(S1) | PROPERTY_BIT(S3),
     .own_properties = service_properties,
     .reports_roles = true,
     .is_polled = true,

@@ -146,6 +146,7 @@ class Kubernetes(System):
     nodes = minimum_nodes = 4
     store_nodes = "1"
     overlap_s = 1
+    has_durable_terms = False  # the Lease's count fences no former holder
     ports = {API_PORT: "tls"}
     driver = kubernetes
     has_outside_client = False

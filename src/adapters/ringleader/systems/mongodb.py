@@ -141,6 +141,7 @@ class Mongodb(System):
     has_lookup = True
     config_names = ("mongod.conf",)
     kinds = ("arbiter",)
+    has_durable_terms = False  # a member stores a term only with a vote or an oplog entry
     ports = {PORT: "mongodb"}
     server_pattern = f"mongod --config={CONFIG}"
     remedies = Remedies(

@@ -190,6 +190,7 @@ class Patroni(PostgresCluster):
     install = "sudo apt install patroni postgresql etcd-server python3-etcd"
     libraries = (psycopg2, yaml, Library("etcd", title="python-etcd"))
     config_names = ("patroni.yml", "postgresql.conf")
+    has_durable_terms = False  # two primaries can begin the same timeline
     ports = {PORT: "postgres", etcd.PEER_PORT: "etcd", etcd.CLIENT_PORT: "http", API_PORT: "http"}
     manager_pattern = "patroni patroni.yml"
     has_fencing = True

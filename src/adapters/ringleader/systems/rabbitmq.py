@@ -280,7 +280,8 @@ class RabbitMQ(System):
 
         name = {"pre_vote": "candidate", "await_condition": "follower"}.get(name, name)
         leader = leader.partition("@")[2]
-        return Role(name, term, leader if name == "follower" and leader in PEERS else None)
+        known_term = int(term) or None  # the counter is 0 until the queue has read its term
+        return Role(name, known_term, leader if name == "follower" and leader in PEERS else None)
 
     def read_settings(self) -> Mapping[str, object]:
         return {name: value for name, code in SETTINGS.items() for value in ask(code)}

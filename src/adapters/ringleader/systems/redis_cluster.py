@@ -87,6 +87,7 @@ class RedisCluster(RedisServers):
     nodes = 4
     minimum_nodes = 3
     voters = ("B", "C")
+    has_durable_terms = False  # a node reports the epoch of the master that it knows
     ports = {PORT: "redis", BUS_PORT: "redis-bus"}
     server_pattern = "[cluster]"
     reported = ("cluster-node-timeout", "cluster-require-full-coverage", *RedisServers.reported)

@@ -140,6 +140,7 @@ class Repmgr(PostgresCluster):
     title = "PostgreSQL with repmgr"
     install = "sudo apt install postgresql repmgr python3-psycopg2"
     config_names = ("repmgr.conf", "postgresql.conf")
+    has_durable_terms = False  # two primaries can begin the same timeline
     ports = {PORT: "postgres", remote_shell.PORT: "shell"}
     manager_pattern = "--daemonize=false"
     proxy = Proxy(PORT, http_check("/"), CHECK_PORT)

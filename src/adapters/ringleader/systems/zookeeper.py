@@ -278,10 +278,10 @@ class ZooKeeper(System):
         mode = status.get("Mode")
         if ALONE:
             return Role("leader") if mode else None
-        if mode == "leader":
-            return Role(mode, int(status["Zxid"], 16) >> 32, voters=voters())
 
         epoch = (NODE_DIR / "version-2/currentEpoch").read_text()  # its Zxid can hold an old one
+        if mode == "leader":
+            return Role(mode, epoch, voters=voters())
         if mode in ("follower", "observer"):
             return Role(mode, epoch, followed(), voters())
         return None if self.observes else Role("candidate", epoch)

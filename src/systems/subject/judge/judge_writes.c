@@ -22,19 +22,31 @@
 #include "systems/subject/judge/judge_work.h"
 #include "systems/subject/judge/judges.h"
 #include "systems/subject/judge/properties.h"
+#include "systems/subject/trace/action.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/writes.h"
 
-/* Two leaders may acknowledge writes for so long: answers that were under way arrive late. */
-#define SPLIT_ALLOWED_US US_PER_S
+/* Returns for how long two leaders may acknowledge writes.  The default allows for answers that
+ * were under way, and arrive late. */
+static int64_t split_limit_us(const struct monitor *monitor) {
+    const int64_t given_us = monitor->header.programs.overlap_us;
+    return given_us > 0 ? given_us : US_PER_S;
+}
 
-/* Is a split brain told by the writes?  With --overlap, two claims to lead are enough. */
+/* Clients show what two leaders do, so their mere claims have a limit only if one is given. */
+static void begin(struct monitor *monitor) {
+    judge_work_begin(monitor);
+    if (monitor->header.programs.overlap_us == 0)
+        monitor->programs.overlap_us = TIME_NEVER;
+}
+
+/* Is a split brain told by the writes?  It is, unless two claims to lead are enough. */
 static bool goes_by_writers(const struct monitor *monitor) {
-    const struct system_state *own = system_state(&monitor->state);
-    return own->has_clients && (own->has_work || monitor->header.programs.overlap_us == 0);
+    return system_state(&monitor->state)->has_clients &&
+           (monitor->programs.overlap_us == TIME_NEVER || monitor->programs.reports_term);
 }
 
 static struct write_cost cost_so_far(const struct monitor *monitor) {
@@ -44,16 +56,38 @@ static struct write_cost cost_so_far(const struct monitor *monitor) {
 /* Reports S2 (single leader), once. */
 static void judge_writers(struct monitor *monitor) {
     const struct write_cost cost = cost_so_far(monitor);
-    if (cost.two_us <= SPLIT_ALLOWED_US || system_monitor(monitor)->has_reported_split)
+    const int64_t limit_us = split_limit_us(monitor);
+    if (cost.two_us <= limit_us || system_monitor(monitor)->has_reported_split)
         return;
 
-    violations_add(&monitor->found, PROPERTY_S2, "%s acknowledge writes at once for more than %s",
-                   short_names(cost.two_nodes).data, short_time(SPLIT_ALLOWED_US).data);
+    struct text text = violations_add(&monitor->found, PROPERTY_S2, "%s acknowledge writes at once",
+                                      short_names(cost.two_nodes).data);
+    if (limit_us != OVERLAP_ANY_US)
+        text_addf(&text, " for more than %s", short_time(limit_us).data);
     system_monitor(monitor)->has_reported_split = true;
+}
+
+/* An action may replace its node's data at any time while it runs, as a restore does.  Only of
+ * `resign` is it known that it does not. */
+static void excuse_actions(struct monitor *monitor, const struct event *event) {
+    struct node_set *replacing = &system_monitor(monitor)->may_replace_data;
+    if (event->node >= NODES_MAX || !state_is_ready(&monitor->state))
+        return;
+
+    const bool is_acting = system_state(&monitor->state)->node[event->node].is_acting;
+    if (is_acting && system_event_kind(event) == SYSTEM_EVENT_ACTION &&
+        !text_equal(event->own_name, VERB_RESIGN))
+        *replacing = set_with(*replacing, event->node);
+
+    if (set_has(*replacing, event->node))
+        judge_programs_lose_data(monitor, event->node);
+    if (!is_acting)
+        *replacing = set_without(*replacing, event->node);
 }
 
 static void after(struct monitor *monitor, const struct event *event) {
     judge_programs_event(monitor, event);
+    excuse_actions(monitor, event);
     if (!monitor_is_comment(event))
         judge_work_overlaps(monitor, event->t_us);
     if (system_setup(&monitor->header)->groups.has_token)
@@ -130,7 +164,8 @@ static struct timed_failure span(const struct monitor *monitor, const struct eve
         return judge_programs_span(monitor, violation);
 
     const int64_t began_us = violation->t_us - cost_so_far(monitor).two_us;
-    return judge_busy_missed(SPLIT_ALLOWED_US, began_us + SPLIT_ALLOWED_US, OVERDUE_SPLIT_TOTAL);
+    const int64_t limit_us = split_limit_us(monitor);
+    return judge_busy_missed(limit_us, began_us + limit_us, OVERDUE_SPLIT_TOTAL);
 }
 
 /* ---- at the end of a run ---- */
@@ -201,8 +236,13 @@ static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
     const struct system_state *own = system_state(&monitor->state);
     const bool limits_stale = system_setup(&monitor->header)->max_stale_us > 0;
     struct unjudged out = judge_programs_unjudged(monitor, now_us);
-    if (summary_of(&monitor->state, now_us).split_brain_us != SUMMARY_UNMEASURED)
-        out.why[PROPERTY_S2] = UNJUDGED_NOT;
+    if (goes_by_writers(monitor)) {
+        const int64_t split_us = summary_of(&monitor->state, now_us).split_brain_us;
+        if (split_us != SUMMARY_UNMEASURED)
+            out.why[PROPERTY_S2] = UNJUDGED_NOT;
+        else if (!monitor->programs.reports_term)
+            out.why[PROPERTY_S2] = UNJUDGED_OVERLAP;
+    }
 
     /* Where nobody has written, that is the gap to name, rather than S2 (single leader). */
     if (!state_is_ready(&monitor->state)) {
@@ -212,7 +252,6 @@ static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
         out.why[PROPERTY_A1] = UNJUDGED_OWN;
         out.own = &app_not_back;
     } else if (!own->has_clients) {
-        out.why[PROPERTY_S2] = UNJUDGED_NOT;
         out.why[PROPERTY_W1] = UNJUDGED_OWN;
         out.own = &no_client;
     } else if (!writes_are_checked(&own->writes)) {
@@ -249,7 +288,7 @@ static bool describe_breach(enum property property, const struct summary *summar
 }
 
 const struct subject_judge system_judge = {
-    .begin = judge_work_begin,
+    .begin = begin,
     .before = system_judge_before,
     .after = after,
     .time = judge_work_time,

@@ -16,7 +16,8 @@
 /* What they add to the monitor. */
 struct system_monitor {
     struct idle_faults idle_faults;
-    struct node_set bad_disks; /* they are full, or fail */
+    struct node_set bad_disks;        /* they are full, or fail */
+    struct node_set may_replace_data; /* by an action that is running */
 
     bool has_reported_split;
     uint64_t reported_lost;         /* how many lost writes have been reported */

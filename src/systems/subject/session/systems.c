@@ -394,6 +394,8 @@ enum err systems_complete(struct settings *settings, enum setting *blamed, struc
         return err;
 
     system_file_warn_of_keys(&file);
+    programs->lacks_durable_terms =
+        text_equal(system_file_value(&file, "durable-terms").data, "no");
     err = system_verbs_read(&file, programs, info);
     if (err == ERR_NONE)
         err = read_defaults(&file, system_setup(settings), &own, info);
