@@ -36,5 +36,5 @@ for line in sys.stdin:
         role, leader, timer = "follower", sender, patience
 
     # Every answer ends with one `state`. Its `memory` must hold all that changes after `init`, so
-    # add each new variable here and above. `memory` lets `test` search much faster and further.
+    # add each new variable here and above. `memory` lets `test` run its model checker, too.
     send("ringleader", type="state", role=role, leader=leader, memory=[role, leader], **timer)

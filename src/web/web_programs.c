@@ -7,6 +7,7 @@
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
+#include "runtime/program/answer.h"
 #include "runtime/program/host.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/pool.h"
@@ -68,14 +69,20 @@ bool programs_assume_quiet(void) {
 void programs_instead(const char *command) {}
 void programs_from_trace(const char *command) {}
 
-struct process_pool *pool_open(const struct host *host, bool *records) {
+struct pool_run *pool_join(struct process_pool *pool, struct host *host) {
     /* A new process is just as cheap, so there is no pool. */
     return NULL;
 }
 
-void pool_record(struct process_pool *self, struct host *host, uint8_t node) {}
-void pool_take(struct process_pool *self, struct host *host, uint8_t node) {}
-void pool_return(struct process_pool *self, struct host *host, bool records) {}
+bool pool_begin_life(struct pool_run *self, uint8_t node) {
+    return false;
+}
+
+void pool_note_line(struct pool_run *self, uint8_t node) {}
+void pool_note_answer(struct pool_run *self, uint8_t node, const struct answer *answer,
+                      enum answer_end end) {}
+void pool_end_life(struct pool_run *self, uint8_t node) {}
+void pool_leave(struct pool_run *self) {}
 
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
                        struct err_info *info) {

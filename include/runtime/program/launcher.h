@@ -6,7 +6,6 @@
  */
 #pragma once
 
-#include <pthread.h>
 #include <stdatomic.h>
 #include <stdbool.h>
 #include <stdint.h>
@@ -27,10 +26,10 @@ struct launcher {
     int64_t wait_max_ns;    /* for one answer, however busy the machine is; 0: see answer_read() */
     bool (*gives_up)(void); /* true: stop waiting for answers; may be NULL */
     void (*_Atomic slow_init)(
-        void);                  /* called once, if `init` has no answer after 2 s; may be NULL */
-    atomic_uint started;        /* counts the programs' folders */
-    pthread_mutex_t lock;       /* of the pools */
-    struct process_pool *pools; /* owned: processes to reuse, by command */
+        void);           /* called once, if `init` has no answer after 2 s; may be NULL */
+    atomic_uint started; /* counts the programs' folders */
+    /* New runs in virtual time reuse its processes, unless they have twins.  Borrowed, or NULL. */
+    struct process_pool *pool;
 };
 
 /* Makes the launcher's folder in `place`, and starts the guard.  *self is zeroed, and `place` is an

@@ -1,30 +1,62 @@
-/* Reusing processes: starting one takes longer than most simulated runs. */
+/* Reusing the processes of one program: starting one takes longer than most simulated runs.
+ *
+ * That is sound if `init` makes a used process behave like a new one.  The pool tests this, but
+ * cannot prove it.  So its owner must repeat each failure without it, and discard all runs that
+ * have used it once it is tainted.  Any thread may use a pool.
+ */
 #pragma once
 
+#include <stdatomic.h>
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "runtime/program/answer.h"
 #include "runtime/program/host.h"
-#include "runtime/program/launcher.h"
 
-/* Returns the pool of processes with the host's command, which the launcher owns; or NULL if
- * there is no memory.  *records says that the caller is the first, and is to call pool_record()
- * for each line of a first life. */
-struct process_pool *pool_open(const struct host *host, bool *records);
+/* Why a pool has stopped reusing processes, which is for good. */
+enum reuse_obstacle {
+    OBSTACLE_NONE,
+    OBSTACLE_LEFTOVER, /* a used process and a new one have behaved differently */
+    OBSTACLE_FILES,    /* the program has left files in $NODE_DIR */
+};
 
-/* Records the line that a node has just got, for testing used processes with it later.  Only the
- * first of each type is kept. */
-void pool_record(struct process_pool *self, struct host *host, uint8_t node);
+/* ---- for its owner, who lends it to runs as launcher.pool ---- */
 
-/* Before a life begins: leaves the node with a process that is as good as new, or with none. */
-void pool_take(struct process_pool *self, struct host *host, uint8_t node);
+/* Returns NULL without memory. */
+struct process_pool *pool_open(void);
 
-/* At the end of a run, moves the processes that gave their `memory` and made no mistake into the
- * pool.  `records` says that this run has recorded the probes, which others may now use. */
-void pool_return(struct process_pool *self, struct host *host, bool records);
+/* Ends the idle processes.  NULL may be closed. */
+void pool_close(struct process_pool *self);
 
-/* Lets the next runs begin with processes that no unprobed reuse can have changed. */
-void pool_start_afresh(struct launcher *launcher);
+enum reuse_obstacle pool_obstacle(struct process_pool *self);
 
-/* Ends all idle processes, and frees the launcher's pools. */
-void pool_free_all(struct launcher *launcher);
+/* Becomes true with the first obstacle. */
+const atomic_bool *pool_stop(const struct process_pool *self);
+
+/* Is there an obstacle that may have changed a run? */
+bool pool_is_tainted(const struct process_pool *self);
+
+/* Taints the pool, because a run has ended differently without it. */
+void pool_distrust(struct process_pool *self);
+
+/* Makes up for the tests that a young pool has not had yet.  No run may be using it. */
+void pool_test_now(struct process_pool *self);
+
+/* ---- for a run; each does nothing if `self` is NULL ---- */
+
+/* Returns NULL if `pool` is, if it has an obstacle, or without memory.  Borrows both. */
+struct pool_run *pool_join(struct process_pool *pool, struct host *host);
+
+/* Gives a dead node a used process if there is one for it, and returns whether it has. */
+bool pool_begin_life(struct pool_run *self, uint8_t node);
+
+/* Record the line that a node has just got, and its answer. */
+void pool_note_line(struct pool_run *self, uint8_t node);
+void pool_note_answer(struct pool_run *self, uint8_t node, const struct answer *answer,
+                      enum answer_end end);
+
+/* Takes the node's process away if it can be reused, with its folder and its log. */
+void pool_end_life(struct pool_run *self, uint8_t node);
+
+/* Ends all lives, and frees `self`. */
+void pool_leave(struct pool_run *self);

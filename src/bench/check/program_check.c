@@ -672,8 +672,7 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
             continue;
 
         cache_fail(cache, ERR_USAGE,
-                   "the nodes do not report their `memory`, which also makes random faults many "
-                   "times faster (ringleader help nodes)");
+                   "the nodes do not report their `memory` (ringleader help nodes)");
         return;
     }
 

@@ -31,7 +31,7 @@ enum {
     STEADY_RENEWALS = 2, /* after which a leader is taken to stay, unless it is struck */
     TURNS_TAIL_TENTHS = 3,
     EPISODES_TAIL_TENTHS = 15,
-    /* Each life of a program without `memory` is a new process, so its runs had better be long.
+    /* A program without `memory` may need new processes for each run, so that had better be long.
      * The built-in election gets as many. */
     SCHEDULES_WITHOUT_MEMORY = 3,
 };

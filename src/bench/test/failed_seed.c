@@ -32,6 +32,7 @@ struct rerun {
     struct scenario *scenario; /* owned */
     struct campaign_run *run;  /* held; NULL without memory */
     int faults;
+    const char *how; /* the words before that number */
 };
 
 /* A `recover` in a scenario is the user's demand, so one that the search has assumed is kept only
@@ -46,17 +47,14 @@ static struct trace_header rerun_header(const struct trial *trial) {
 }
 
 /* Programs get new processes, as they will from `run`. */
-static struct rerun rerun_play(const struct failed_seed *self) {
-    const struct fault_plan *done = &self->trial->done;
-    struct rerun rerun = { trial_scenario(self->trial), .faults = plan_count_faults(done) };
+static struct rerun rerun_play(const struct failed_seed *self, const struct trial *trial) {
+    const struct fault_plan *done = &trial->done;
+    struct rerun rerun = { trial_scenario(trial), .faults = plan_count_faults(done),
+                           .how = "with" };
     if (rerun.scenario == NULL)
         return rerun;
 
-    if (done->programs != NULL)
-        pool_start_afresh(&programs_launcher);
-
-    const struct run_spec spec = { rerun_header(self->trial), rerun.scenario,
-                                   .wants_account = true };
+    const struct run_spec spec = { rerun_header(trial), rerun.scenario, .wants_account = true };
     rerun.run = campaign_play_one(&(struct campaign){ 0 }, &spec);
     self->reporter->results.lacks_memory |= rerun.run == NULL;
     return rerun;
@@ -74,26 +72,64 @@ static bool fails_alike(const struct failed_seed *self, const struct rerun *reru
            run->result.failure[0].event.property == self->trial->violation.property;
 }
 
-/* Returns false if the time for it was up. */
-static bool shrink(const struct failed_seed *self) {
-    struct fault_plan *plan = self->plan;
-    const struct run_spec spec = { .deadline_us =
-                                       time_plus(clock_now_us(), self->request->time_us) };
-    int lives = plan->programs == NULL || plan->aimed->profile.has_memory ? SHRINK_REUSED_LIVES_MAX
-                                                                          : SHRINK_LIVES_MAX;
+/* A failure that a reused process has brought forward or put off is not that of its seed. */
+static bool fails_at_same_time(const struct failed_seed *self, const struct rerun *rerun) {
+    return fails_alike(self, rerun) &&
+           rerun->run->result.failure[0].event.t_us == self->trial->violation.t_us;
+}
 
-    if (!self->request->limits.hides_progress)
-        waiting_headline("a run has failed", TIME_NEVER, "shrinking it");
+/* Shrinks a copy of the failure, with the processes of `pool` unless that is NULL, and plays the
+ * result with new ones. */
+static struct rerun shrink(const struct failed_seed *self, struct process_pool *pool) {
+    struct {
+        struct fault_plan plan;
+        struct trial trial;
+    } *copy = malloc(sizeof *copy);
+    self->reporter->results.lacks_memory |= copy == NULL;
+    if (copy == NULL)
+        return (struct rerun){ .run = NULL };
+
+    const struct run_spec spec = {
+        .deadline_us = time_plus(clock_now_us(), self->request->time_us),
+        .is_unwanted = pool != NULL ? pool_stop(pool) : NULL,
+    };
+    int lives =
+        self->plan->programs == NULL || pool != NULL ? SHRINK_REUSED_LIVES_MAX : SHRINK_LIVES_MAX;
+    copy->plan = *self->plan;
+    copy->trial = *self->trial;
+    programs_launcher.pool = pool;
 
     /* A program that misbehaves may take seconds to do so, and seldom needs a certain moment. */
     if (self->trial->violation.property != PROPERTY_N1)
-        lives -= trial_shrink(self->trial, plan, &spec, lives / 2);
+        lives -= trial_shrink(&copy->trial, &copy->plan, &spec, lives / 2);
 
-    plan_adopt(plan, &self->trial->done);
-    (void)trial_shrink(self->trial, plan, &spec, lives);
+    plan_adopt(&copy->plan, &copy->trial.done);
+    (void)trial_shrink(&copy->trial, &copy->plan, &spec, lives);
+    programs_launcher.pool = NULL;
 
-    waiting_end_headline();
-    return !run_must_stop(&spec);
+    const bool is_cut_short = run_must_stop(&spec);
+    struct rerun small = rerun_play(self, &copy->trial);
+    small.how = is_cut_short ? "partly shrunk to" : "shrunk to";
+    free(copy);
+    return small;
+}
+
+/* A program that has broken the protocol may have done so because its process was new. */
+static bool may_reuse(const struct failed_seed *self) {
+    return self->plan->programs != NULL && self->trial->violation.property != PROPERTY_N1 &&
+           pool_obstacle(self->pool) == OBSTACLE_NONE;
+}
+
+static struct rerun shrink_soundly(const struct failed_seed *self) {
+    if (may_reuse(self)) {
+        struct rerun small = shrink(self, self->pool);
+        if (may_reuse(self) && fails_alike(self, &small))
+            return small;
+
+        rerun_free(&small);
+    }
+
+    return shrink(self, NULL);
 }
 
 /* ---- the entry ---- */
@@ -120,13 +156,12 @@ static struct entry *add_entry(const struct failed_seed *self, const struct camp
     return entry;
 }
 
-/* `how` stands before the number of its faults. */
-static void tell_rerun(const struct failed_seed *self, const struct rerun *rerun, const char *how) {
+static void tell_rerun(const struct failed_seed *self, const struct rerun *rerun) {
     struct text remark = text_local(RUN_LINE_BYTES);
     if (rerun->faults == 0)
         text_add(&remark, "found without any fault");
     else
-        text_addf(&remark, "found by random faults, %s %d fault%s", how, rerun->faults,
+        text_addf(&remark, "found by random faults, %s %d fault%s", rerun->how, rerun->faults,
                   plural((uint64_t)rerun->faults));
     text_addf(&remark, " on %d nodes", rerun->run->spec.header.elect.nodes);
 
@@ -137,14 +172,13 @@ static void tell_rerun(const struct failed_seed *self, const struct rerun *rerun
 }
 
 static void tell_shrunk(const struct failed_seed *self, const struct rerun *whole) {
-    const char *how = shrink(self) ? "shrunk to" : "partly shrunk to";
-    struct rerun small = rerun_play(self);
+    if (!self->request->limits.hides_progress)
+        waiting_headline("a run has failed", TIME_NEVER, "shrinking it");
 
-    if (fails_alike(self, &small))
-        tell_rerun(self, &small, how);
-    else
-        tell_rerun(self, whole, "with");
+    struct rerun small = shrink_soundly(self);
+    waiting_end_headline();
 
+    tell_rerun(self, fails_alike(self, &small) ? &small : whole);
     rerun_free(&small);
 }
 
@@ -157,22 +191,27 @@ static void tell_unrepeated(const struct failed_seed *self, const struct rerun *
         return;
 
     entry->reason = "the program is not repeatable: it failed, but not again with the same input";
-    entry->advice =
-        "Does it use its own clock or random numbers, or keep something after \"init\"?\n";
+    entry->advice = "Does it use its own clock or random numbers?\n";
 }
 
-void failed_seed_tell(const struct failed_seed *self) {
+bool failed_seed_tell(const struct failed_seed *self) {
     /* Twins slow shrinking down, and are needed only if the program itself has failed. */
     if (self->trial->violation.property != PROPERTY_N1)
         programs_end_twins(self->plan->seed);
 
-    struct rerun whole = rerun_play(self);
+    struct rerun whole = rerun_play(self, self->trial);
+    if (self->has_used_pool && !fails_at_same_time(self, &whole)) {
+        rerun_free(&whole);
+        return false;
+    }
+
     if (!fails_alike(self, &whole))
         tell_unrepeated(self, &whole);
     else if (self->request->shrinks)
         tell_shrunk(self, &whole);
     else
-        tell_rerun(self, &whole, "with");
+        tell_rerun(self, &whole);
 
     rerun_free(&whole);
+    return true;
 }

@@ -14,9 +14,13 @@ struct failed_seed {
     const struct test_request *request;
     struct reporter *reporter;
     const struct campaign_run *run;
-    struct fault_plan *plan; /* shrinking replaces these two */
-    struct trial *trial;
+    const struct fault_plan *plan;
+    const struct trial *trial;
+    struct process_pool *pool; /* for shrinking */
+    bool has_used_pool;        /* so the failure may be due to a reused process */
 };
 
-/* Shrinks it, adds its entry, and keeps it.  Shrinking gets the time of the test once more. */
-void failed_seed_tell(const struct failed_seed *self);
+/* Plays it again with new processes, shrinks it, adds its entry, and keeps it.  Shrinking gets the
+ * time of the test once more.  Returns false, and tells nothing, if it has used the pool and does
+ * not come again. */
+bool failed_seed_tell(const struct failed_seed *self);

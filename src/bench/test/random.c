@@ -1,4 +1,7 @@
-/* Plays seeds round by round, and adds up those that pass. */
+/* Plays seeds round by round, and adds up those that pass.
+ *
+ * The seeds of a program reuse its processes.  If that turns out to be unsound, the search starts
+ * over with new ones, in the same order. */
 #include "bench/test/random.h"
 
 #include <inttypes.h>
@@ -15,25 +18,31 @@
 #include "campaign/results.h"
 #include "campaign/run.h"
 #include "campaign/run_entry.h"
+#include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/judge/verdict.h"
 #include "core/tell/words.h"
 #include "core/trace/survives.h"
+#include "runtime/io/interrupt.h"
 #include "runtime/io/version.h"
+#include "runtime/program/pool.h"
 #include "runtime/session/programs.h"
 
 enum {
     FIRST_SEEDS = 8,
+    ROUND_SEEDS = 120,              /* of the next round; each further one has twice as many */
+    ROUND_SEEDS_WITHOUT_MEMORY = 8, /* such runs are longer, and the scenarios wait for them */
+    DOUBLINGS_MAX = 7,
     RUNS_LEAST = 20,       /* a test whose time is up before so many has shown too little */
     SEEDS_PER_LASTING = 2, /* one run with lasting faults for so many others */
-    COST_WITHOUT_MEMORY = 15,
 };
 
 /* The own bytes of a run. */
 struct seed_run {
     struct fault_plan plan;
     struct trial trial;
+    bool uses_pool;
 };
 
 /* ---- adding up ---- */
@@ -57,12 +66,32 @@ static void count_run(struct results *results, const struct trial *trial,
     results_add_checked(results, &verdict->unjudged);
 }
 
+/* Takes back all that count_run() has added up for a program. */
+static void forget_runs(struct results *results) {
+    static const enum test_total totals[] = {
+        TOTAL_RANDOM_RUNS,  TOTAL_LASTING_RUNS,      TOTAL_FAULTS,         TOTAL_WORST_FAILOVER,
+        TOTAL_WORST_OUTAGE, TOTAL_WORST_SPLIT_BRAIN, TOTAL_WORST_RECOVERY,
+    };
+
+    for (size_t i = 0; i < COUNT_OF(totals); i++)
+        results->total[totals[i]] = 0;
+}
+
 /* ---- the campaign of a series ---- */
+
+static bool may_reuse(const struct random_search *self) {
+    return self->reuses && pool_obstacle(self->pool) == OBSTACLE_NONE;
+}
+
+static bool must_start_over(const struct random_search *self) {
+    return self->reuses && pool_is_tainted(self->pool);
+}
 
 static bool wants(const struct campaign *campaign, const struct campaign_run *run) {
     const struct random_search *self = ((const struct seed_series *)campaign->context)->search;
     (void)run;
-    return self->failure == NULL && !simulated_is_over(&self->reporter->results);
+    return self->failure == NULL && !must_start_over(self) &&
+           !simulated_is_over(&self->reporter->results);
 }
 
 static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
@@ -71,8 +100,10 @@ static enum campaign_next next(struct campaign *campaign, struct campaign_run *r
     if (series->is_over || campaign->positions_begun >= series->due || !wants(campaign, run))
         return NEXT_NONE;
 
-    struct fault_plan *plan = &((struct seed_run *)run->own)->plan;
+    struct seed_run *own = run->own;
+    struct fault_plan *plan = &own->plan;
     plan_draw(plan, &series->options, series->search->request->seeds.first + run->place.position);
+    own->uses_pool = may_reuse(series->search) && !programs_have_twins(plan->seed);
     run->spec.header = plan_header(plan, program_version);
     text_format(run->name, sizeof run->name, "seed %" PRIu64, plan->seed);
     return NEXT_RUN;
@@ -92,8 +123,7 @@ static void take(struct campaign *campaign, struct campaign_run *run) {
 
     if (own->trial.has_failed)
         self->failure = campaign_run_hold(run);
-
-    if (own->trial.has_failed || run->result.err == ERR_NONE)
+    else if (run->result.err == ERR_NONE)
         count_run(&self->reporter->results, &own->trial, &run->result.verdict);
     else
         (void)run_entry_add(&self->reporter->results, run, RANDOM_GROUP);
@@ -102,28 +132,22 @@ static void take(struct campaign *campaign, struct campaign_run *run) {
 static void play_series(struct seed_series *series) {
     struct random_search *self = series->search;
     struct results *results = &self->reporter->results;
-    if (series->is_over || simulated_is_over(results))
+    if (series->is_over || !wants(&series->campaign, NULL))
         return;
 
+    programs_launcher.pool = self->reuses ? self->pool : NULL;
     campaign_play(&series->campaign, &self->request->limits);
+    programs_launcher.pool = NULL;
+
     if (series->campaign.ending == ENDING_ERROR)
         results->ending = ENDING_ERROR;
-    if (self->failure == NULL)
-        return;
-
-    struct seed_run *own = self->failure->own;
-    failed_seed_tell(&(struct failed_seed){ self->request, self->reporter, self->failure,
-                                            &own->plan, &own->trial });
-    campaign_run_release(self->failure);
-    self->failure = NULL;
-    series->campaign.unplayed = 0;
 }
 
-static void prepare_series(struct random_search *self, const struct plan_options *options,
-                           struct seed_series *out) {
+static void rewind_series(struct random_search *self, struct seed_series *out) {
     const struct test_request *request = self->request;
     out->search = self;
-    out->options = *options;
+    out->due = 0;
+    out->is_over = request->lasting == (out->options.leaves_faults ? LASTING_NO : LASTING_ONLY);
 
     out->campaign = (struct campaign){
         .context = out,
@@ -136,6 +160,94 @@ static void prepare_series(struct random_search *self, const struct plan_options
         .take = take,
         .wants = wants,
     };
+}
+
+/* ---- rounds ---- */
+
+static void rewind_rounds(struct random_search *self) {
+    rewind_series(self, &self->passing);
+    rewind_series(self, &self->lasting);
+    self->rounds_played = 0;
+}
+
+static void play_round(struct random_search *self, int round) {
+    if (round == 0) {
+        struct seed_series *first = self->passing.is_over ? &self->lasting : &self->passing;
+        first->due = FIRST_SEEDS;
+        play_series(first);
+        return;
+    }
+
+    const uint64_t seeds = self->gives_no_memory ? ROUND_SEEDS_WITHOUT_MEMORY : ROUND_SEEDS;
+    self->passing.due += seeds << time_min(round - 1, DOUBLINGS_MAX);
+    play_series(&self->passing);
+
+    self->lasting.due = 1 + self->passing.due / SEEDS_PER_LASTING;
+    play_series(&self->lasting);
+}
+
+/* Returns the run that has failed, which is held, or NULL. */
+static struct campaign_run *play_due_rounds(struct random_search *self) {
+    while (self->rounds_played < self->rounds_due)
+        play_round(self, self->rounds_played++);
+
+    struct campaign_run *failure = self->failure;
+    self->failure = NULL;
+    return failure;
+}
+
+/* Returns as failed_seed_tell(). */
+static bool tell_failure(struct random_search *self, const struct campaign_run *run) {
+    const struct seed_run *own = run->own;
+    if (!failed_seed_tell(&(struct failed_seed){ self->request, self->reporter, run, &own->plan,
+                                                 &own->trial, self->pool, own->uses_pool }))
+        return false;
+
+    count_run(&self->reporter->results, &own->trial, &run->result.verdict);
+    self->passing.campaign.unplayed = self->lasting.campaign.unplayed = 0;
+    return true;
+}
+
+/* Tells a failure, unless reuse may have hidden an earlier one or has caused this one. */
+static void settle_failure(struct random_search *self, const struct campaign_run *run) {
+    if (((const struct seed_run *)run->own)->uses_pool) {
+        pool_test_now(self->pool);
+        if (must_start_over(self))
+            return;
+    }
+
+    if (!tell_failure(self, run) && signals_pending() == 0)
+        pool_distrust(self->pool);
+}
+
+static uint64_t first_seed(const struct test_request *request) {
+    return request->seeds.first + request->limits.shard.index - 1;
+}
+
+/* Plays all rounds again with new processes.  They may not get as far as `suspect`, a run that has
+ * failed with reused ones, or NULL; so that still has its chance. */
+static void start_over(struct random_search *self, const struct campaign_run *suspect) {
+    self->reuses = false;
+    programs_end_twins(first_seed(self->request));
+    forget_runs(&self->reporter->results);
+    rewind_rounds(self);
+
+    struct campaign_run *failure = play_due_rounds(self);
+    if (failure != NULL || suspect != NULL)
+        (void)tell_failure(self, failure != NULL ? failure : suspect);
+    campaign_run_release(failure);
+}
+
+bool random_search_play(struct random_search *self) {
+    self->rounds_due++;
+    struct campaign_run *failure = play_due_rounds(self);
+    if (failure != NULL)
+        settle_failure(self, failure);
+    if (must_start_over(self) && !simulated_is_over(&self->reporter->results))
+        start_over(self, failure);
+
+    campaign_run_release(failure);
+    return !self->passing.is_over || !self->lasting.is_over;
 }
 
 /* ---- getting to know a program ---- */
@@ -208,7 +320,10 @@ static void prepare_programs(struct random_search *self, struct plan_options *op
     options->timers.hop_us = request->spec.header.elect.timers.hop_us;
 
     measure_profile(self, options);
-    self->is_slow = !options->profile.has_memory;
+    self->gives_no_memory = !options->profile.has_memory;
+    self->pool = pool_open();
+    self->reuses = self->pool != NULL;
+    results->lacks_memory |= self->pool == NULL;
 
     if (request->lasting == LASTING_NO)
         results_add_lines(results, &results->notes,
@@ -252,31 +367,29 @@ void random_search_begin(struct random_search *self) {
     struct plan_options options = options_of(request);
 
     /* Only the first seed starts each program twice, to test that it is deterministic. */
-    const uint64_t first_seed = request->seeds.first + request->limits.shard.index - 1;
-    programs_first_seed(first_seed);
+    programs_first_seed(first_seed(request));
     if (request->spec.header.subject->runs_command)
         prepare_programs(self, &options);
 
     prepare_totals(self, &options);
-    prepare_series(self, &options, &self->passing);
-    options.leaves_faults = true;
-    prepare_series(self, &options, &self->lasting);
-    self->passing.is_over = request->lasting == LASTING_ONLY;
-    self->lasting.is_over = request->lasting == LASTING_NO;
+    self->passing.options = self->lasting.options = options;
+    self->lasting.options.leaves_faults = true;
+    rewind_rounds(self);
 
-    struct seed_series *first = self->passing.is_over ? &self->lasting : &self->passing;
-    first->due = FIRST_SEEDS;
-    play_series(first);
-    programs_end_twins(first_seed);
+    (void)random_search_play(self);
+    programs_end_twins(first_seed(request));
 }
 
-bool random_search_play(struct random_search *self, uint64_t runs) {
-    self->passing.due += self->is_slow ? runs / COST_WITHOUT_MEMORY : runs;
-    play_series(&self->passing);
+static void note_obstacle(struct results *results, enum reuse_obstacle obstacle) {
+    static const char *const note[] = {
+        [OBSTACLE_NONE] = "",
+        [OBSTACLE_LEFTOVER] =
+            "more runs: processes could not be reused; let each `init` reset all state",
+        [OBSTACLE_FILES] =
+            "more runs: processes could not be reused; use `store`, not files in $NODE_DIR",
+    };
 
-    self->lasting.due = 1 + self->passing.due / SEEDS_PER_LASTING;
-    play_series(&self->lasting);
-    return !self->passing.is_over || !self->lasting.is_over;
+    results_add_lines(results, &results->notes, note[obstacle]);
 }
 
 void random_search_end(struct random_search *self) {
@@ -286,4 +399,8 @@ void random_search_end(struct random_search *self) {
 
     results_add_campaign(&self->reporter->results, &self->passing.campaign);
     results_add_campaign(&self->reporter->results, &self->lasting.campaign);
+
+    if (self->pool != NULL)
+        note_obstacle(&self->reporter->results, pool_obstacle(self->pool));
+    pool_close(self->pool);
 }

@@ -25,15 +25,19 @@ struct random_search {
 
     struct programs programs;
     struct seed_series passing, lasting;
-    bool is_slow;                 /* a program without `memory` is started anew for each life */
+    int rounds_due, rounds_played;
+    bool gives_no_memory; /* it is a program that does not report `memory` */
+
+    struct process_pool *pool;    /* owned */
+    bool reuses;                  /* the seeds are played with that */
     struct campaign_run *failure; /* held until the round is over */
 };
 
 /* Gets to know the nodes, and plays the first few seeds. */
 void random_search_begin(struct random_search *self);
 
-/* Plays a round of about so many further runs.  Returns false if no seed is left. */
-bool random_search_play(struct random_search *self, uint64_t runs);
+/* Plays a round of further runs, longer than the last.  Returns false if no seed is left. */
+bool random_search_play(struct random_search *self);
 
-/* Notes how far it has got. */
+/* Notes how far it has got, and ends the processes. */
 void random_search_end(struct random_search *self);

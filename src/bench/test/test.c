@@ -23,9 +23,6 @@
 #include "report/phrases.h"
 #include "runtime/io/interrupt.h"
 
-/* Of a round, each of which has twice as many as the one before. */
-enum { SEEDS_LEAST = 120, SEEDS_MOST = 15360 };
-
 struct tester {
     const struct test_request *request;
     struct reporter reporter;
@@ -54,9 +51,8 @@ static void try_scenarios(struct tester *self, uint64_t count) {
 
 /* These two return whether a further turn may be of use. */
 
-static bool try_seeds(struct tester *self, uint64_t count) {
-    return may_try(self, SEARCH_RANDOM) && has_time(self) &&
-           random_search_play(&self->random, count);
+static bool try_seeds(struct tester *self) {
+    return may_try(self, SEARCH_RANDOM) && has_time(self) && random_search_play(&self->random);
 }
 
 static bool try_model(struct tester *self) {
@@ -64,10 +60,8 @@ static bool try_model(struct tester *self) {
     if (!may_try(self, SEARCH_MODEL) || self->model.is_over)
         return false;
 
-    if (self->random.is_slow) {
-        results_add_lines(
-            results, &results->notes,
-            "model check: report `memory`, which also makes random faults many times faster");
+    if (self->random.gives_no_memory) {
+        results_add_lines(results, &results->notes, "model check: report `memory`");
         return false;
     }
 
@@ -83,13 +77,12 @@ static void take_turns(struct tester *self) {
         random_search_begin(&self->random);
 
     try_scenarios(self, 1);
-    (void)try_seeds(self, SEEDS_LEAST);
+    (void)try_seeds(self);
     bool has_states = try_model(self);
-    (void)try_seeds(self, 2 * SEEDS_LEAST);
+    (void)try_seeds(self);
     try_scenarios(self, TEST_SCENARIO_COUNT);
 
-    for (uint64_t count = 4 * SEEDS_LEAST; try_seeds(self, count);
-         count *= count < SEEDS_MOST ? 2 : 1)
+    while (try_seeds(self))
         (void)try_model(self);
 
     while (has_states && !is_chosen(self, SEARCH_RANDOM))

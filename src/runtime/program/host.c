@@ -762,8 +762,6 @@ enum err host_prepare_disk(struct host *self, uint8_t node, struct err_info *inf
 
     free(program->stored);
     program->stored = NULL;
-    /* A process that was kept for reuse would be left without its folder. */
-    process_kill(&program->process);
     process_remove_folder(&program->process);
     if (process_has_files(&program->process))
         return err_describe(info, ERR_WRITE, "wipe: cannot remove all files in %s's $NODE_DIR",

@@ -4,7 +4,6 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <pthread.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdio.h>
@@ -14,9 +13,7 @@
 #include <unistd.h>
 
 #include "core/base/error.h"
-#include "core/base/require.h"
 #include "core/base/text.h"
-#include "runtime/program/pool.h"
 #include "runtime/program/process.h"
 #include "runtime/threads/sys.h"
 
@@ -46,7 +43,6 @@ static char guard[] =
 
 enum err launcher_open(struct launcher *self, const char *place, struct err_info *info) {
     const int length = snprintf(self->folder, sizeof self->folder, "%s/ringleader-XXXXXX", place);
-    ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
     if ((size_t)length >= sizeof self->folder || mkdtemp(self->folder) == NULL) {
         self->folder[0] = '\0';
         return err_describe(info, ERR_WRITE, "cannot make a folder for the nodes in %s: %s", place,
@@ -87,9 +83,6 @@ enum err launcher_open(struct launcher *self, const char *place, struct err_info
 void launcher_close(struct launcher *self) {
     if (self->folder[0] == '\0')
         return;
-
-    /* End the idle processes that were kept for reuse. */
-    pool_free_all(self);
 
     /* Orphans become our children.  If the guard is the only one, it need not search /proc. */
     char children[32] = "";
@@ -139,5 +132,4 @@ void launcher_disown(struct launcher *self) {
     if (self->folder[0] != '\0')
         sys_close(&self->guard_in);
     self->folder[0] = '\0';
-    self->pools = NULL;
 }

@@ -59,8 +59,8 @@ struct lockstep {
     bool in_command;
     int ignored_count; /* types of a command's message that got no answer */
     char ignored[IGNORED_MAX][EVENT_WORD_BYTES];
-    struct process_pool *pool; /* borrowed; may be NULL */
-    bool reuses, records;
+    struct pool_run *pool; /* owned; NULL: each life gets a new process */
+    bool is_reused[NODES_MAX];
     /* A twin starts with each life of its node.  If the node gives `memory`, the twin gets that
      * with each line, and so shows whether anything is missing there. */
     bool has_twins;
@@ -99,10 +99,7 @@ static void on_line(struct host *host, uint8_t node) {
     struct lockstep *self = (struct lockstep *)host;
     struct process *twin = &self->twin[node];
     self->asked[node] = true;
-    /* A probe is made of the ordinary lines of a first life.  A program may ignore the message
-     * of a command, and the probe would then wait in vain. */
-    if (self->records && !self->in_command && host->sim.ring.node[node].lives <= 1)
-        pool_record(self->pool, host, node);
+    pool_note_line(self->pool, node);
     if (twin->pid == 0)
         return;
 
@@ -277,7 +274,8 @@ static void queue_answer(struct lockstep *self, uint8_t node) {
     struct host_node *program = &host->node[node];
     struct lockstep_pending queued = { .asked_local_us = program->asked_local_us,
                                        .lines_left = -1 };
-    queued.timeout_ns = text_equal(program->asked, "init") ? ANSWER_INIT_NS : ANSWER_STEP_NS;
+    const bool starts_up = text_equal(program->asked, "init") && !self->is_reused[node];
+    queued.timeout_ns = starts_up ? ANSWER_INIT_NS : ANSWER_STEP_NS;
     if (self->watched)
         queued.timeout_ns = WATCHED_NS;
     if (self->in_command)
@@ -288,7 +286,7 @@ static void queue_answer(struct lockstep *self, uint8_t node) {
     const enum answer_end end = answer_read(&queued.answer, &program->process,
                                             failed ? AFTER_SILENCE_NS : queued.timeout_ns);
     if (ends_starved(host, node, end) ||
-        (!failed && ends_unstarted(host, node, &queued.answer, end))) {
+        (!failed && !self->is_reused[node] && ends_unstarted(host, node, &queued.answer, end))) {
         answer_free(&queued.answer);
         return;
     }
@@ -301,6 +299,7 @@ static void queue_answer(struct lockstep *self, uint8_t node) {
     }
 
     queued.end = end;
+    pool_note_answer(self->pool, node, &queued.answer, end);
     if (end == ANSWER_WHOLE || end == ANSWER_LACKS)
         check_twin(self, node, &queued);
     if (program->dies_midway)
@@ -370,10 +369,7 @@ static bool begin_life(struct lockstep *self, uint8_t node) {
     /* A twin would not have the node's files. */
     if (self->has_twins && !process_has_files(&host->node[node].process) && ring->err == ERR_NONE)
         ring->err = process_start(&self->twin[node], host->launcher, host->command, &ring->info);
-    /* This leaves the node with a process that is as good as new, or with none; host_init_node()
-     * then starts one. */
-    if (self->pool != NULL)
-        pool_take(self->pool, host, node);
+    self->is_reused[node] = pool_begin_life(self->pool, node);
     if (ring->err == ERR_NONE)
         ring->err = host_init_node(host, node, &ring->info);
 
@@ -388,14 +384,12 @@ static bool on_start(struct ring *ring, uint8_t node, struct event *event) {
            program_nodes.start(ring, node, event);
 }
 
-/* Ends a life of a node, and drops its pending answers.  The process is kept for the next life
- * only if it gives its `memory` and processes are reused. */
+/* Ends a life of a node, and drops its pending answers. */
 static void on_stop(struct ring *ring, uint8_t node) {
     struct lockstep *self = (struct lockstep *)ring;
-    struct host_node *program = &self->host.node[node];
     program_nodes.stop(ring, node);
-    if (!program->has_memory || !self->reuses)
-        process_kill(&program->process);
+    pool_end_life(self->pool, node);
+    process_kill(&self->host.node[node].process);
     while (self->pending[node] != NULL)
         drop_first(self, node);
 }
@@ -403,8 +397,7 @@ static void on_stop(struct ring *ring, uint8_t node) {
 /* Returns the reusable processes to the pool, ends all others, and frees the pending answers. */
 static void close_all(struct ring *ring) {
     struct lockstep *self = (struct lockstep *)ring;
-    if (self->pool != NULL)
-        pool_return(self->pool, &self->host, self->records);
+    pool_leave(self->pool);
     host_close(&self->host, END_NS);
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
@@ -434,10 +427,7 @@ enum err lockstep_open(const struct trace_header *header, const char *command,
     ring->kind = &self->kind;
     /* The seed is inverted so that these numbers differ from those for the faults of messages. */
     rng_init(&self->deaths, ~header->seed);
-    self->pool = pool_open(&self->host, &self->records);
-    /* Only plain runs keep a process from one life to the next.  Without memory there is no
-     * pool, and the run does without. */
-    self->reuses = kind == LOCKSTEP_PLAIN && self->pool != NULL;
+    self->pool = kind == LOCKSTEP_PLAIN ? pool_join(launcher->pool, &self->host) : NULL;
     self->has_twins = kind == LOCKSTEP_TWINS;
     self->watched = launcher->watched;
 

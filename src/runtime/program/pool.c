@@ -1,254 +1,431 @@
-/* Reusing processes: starting one takes longer than most simulated runs.
+/* Three precautions keep what `init` does not clear, a "leftover", from changing a verdict.
  *
- * A crash must leave nothing but what was stored.  A program that gives its `memory` can forget
- * everything at `init`, but we check that it does.  Before a reuse it gets a few lines recorded
- * in the first run, and must answer them as a new process does.  If it does not, or has written a
- * file, no process of that command is reused any more.  Those lines would be a quarter of a short
- * run, so only a sample gets them once many have passed.
- *
- * Those lines are the "probe".
+ * 1. The next life of a process is in another run.  So a leftover cannot stand in for a `store`.
+ * 2. A probe plays a used process a life that a new one has had.  It is cheap, and shows leftovers
+ *    that often matter.
+ * 3. An audit plays a new process a life that a used one has had.  It costs a start, so it is for
+ *    novel lives: those in which one kind of step came without another that had always preceded
+ *    it.  Such a step may read a variable that nothing in this life has set.
  */
 #include "runtime/program/pool.h"
 
 #include <limits.h>
 #include <pthread.h>
 #include <stdlib.h>
-#include <sys/stat.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "core/base/error.h"
 #include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/rng.h"
 #include "core/base/text.h"
 #include "core/trace/event.h"
 #include "runtime/program/answer.h"
 #include "runtime/program/host.h"
-#include "runtime/program/launcher.h"
-#include "runtime/program/node_protocol.h"
+#include "runtime/program/life.h"
 #include "runtime/program/process.h"
 #include "runtime/threads/buffer.h"
+#include "runtime/threads/core_meter.h"
 
-enum { PROBE_LINES = 5, FIRST_PROBES = 64, PROBE_ONE_IN = 16 };
+#define IDLE_BYTES_MAX (INT64_C(2) << 30) /* resident; much of that is shared */
 
-/* The `init` of a second life, then the first line of each type that the node got in its first. */
-struct probe {
-    struct answer lines, expected;
-    char type[PROBE_LINES][EVENT_WORD_BYTES];
+enum {
+    IDLE_MAX = 40,   /* few runs have more lives */
+    LIVES_MAX = 256, /* of a process, which may leak descriptors or slow down */
+    GROWTH_MAX = 3,  /* of its memory since its first life, as a factor */
+    LIVES_PER_MEASUREMENT = 8,
+    REFERENCES_MAX = 96,
+    FIRST_PROBES = 128, /* until so many have passed, each reuse has one */
+    REUSES_PER_PROBE = 16,
+    KINDS_MAX = 64, /* the bits of a set */
 };
 
-/* Under the launcher's lock; but `lines` belong to the first run until `recorded` is set. */
+/* What a process has been through. */
+struct wear {
+    uint64_t run; /* the number of its last one */
+    int lives;
+    int64_t first_bytes, bytes; /* resident after its first life, and lately */
+};
+
+struct used_process {
+    struct process process;
+    struct wear wear;
+};
+
+/* A step is a line with its answer. */
+struct step_kind {
+    char type[EVENT_WORD_BYTES]; /* of the line */
+    enum role role;              /* of the node that got it */
+    bool acts;                   /* the answer is more than a `state` */
+};
+
+struct step_kinds {
+    int count;
+    struct step_kind kind[KINDS_MAX]; /* in the order of their first steps */
+};
+
 struct process_pool {
-    struct process_pool *next;
-    char command[PROGRAM_COMMAND_BYTES];
-    bool recorded, failed;
-    uint64_t reuses; /* since the last pool_start_afresh() */
-    struct probe probe[NODES_MAX];
-    struct process *idle;
-    size_t idle_count;
+    atomic_bool has_stopped, is_tainted;
+    pthread_mutex_t lock; /* of all that follows */
+    enum reuse_obstacle obstacle;
+    uint64_t runs, reuses, probes;
+    struct rng rng;
+
+    int idle_count;
+    struct used_process idle[IDLE_MAX]; /* the oldest first */
+
+    /* What new processes have done.  A reference never changes, so it is read without the lock. */
+    int reference_count;
+    struct life reference[REFERENCES_MAX];
+    struct step_kinds kinds;
+    uint64_t came_without[KINDS_MAX]; /* for each kind, those that have not always preceded it */
 };
 
-struct process_pool *pool_open(const struct host *host, bool *records) {
-    struct launcher *launcher = host->launcher;
-    pthread_mutex_lock(&launcher->lock);
-    struct process_pool *self = launcher->pools;
-    while (self != NULL && !text_equal(self->command, host->command))
-        self = self->next;
+struct pool_node {
+    bool is_recorded; /* it lives, began without files, and all its answers were whole */
+    struct wear wear;
+    struct life life;
+    struct step_kinds kinds;
+};
 
-    *records = false;
-    if (self == NULL) {
-        self = calloc(1, sizeof *self);
-        *records = self != NULL;
+struct pool_run {
+    struct process_pool *pool;
+    struct host *host;
+    uint64_t number;
+    struct pool_node node[];
+};
+
+/* ---- idle processes ---- */
+
+static void stop_reuse(struct process_pool *self, enum reuse_obstacle obstacle) {
+    pthread_mutex_lock(&self->lock);
+    if (!atomic_exchange(&self->has_stopped, true))
+        self->obstacle = obstacle;
+    if (self->reuses > 0)
+        self->is_tainted = true;
+
+    while (self->idle_count > 0)
+        process_close(&self->idle[--self->idle_count].process);
+    pthread_mutex_unlock(&self->lock);
+}
+
+/* Takes the oldest process whose last life was not in this run.  Returns false if there is none. */
+static bool take_idle(struct process_pool *self, uint64_t run, struct used_process *out) {
+    pthread_mutex_lock(&self->lock);
+    int i = 0;
+    while (i < self->idle_count && self->idle[i].wear.run == run)
+        i++;
+
+    const bool is_found = i < self->idle_count;
+    if (is_found) {
+        *out = self->idle[i];
+        self->idle_count--;
+        memmove(&self->idle[i], &self->idle[i + 1], (size_t)(self->idle_count - i) * sizeof *out);
     }
 
-    if (*records) {
-        text_copy(self->command, sizeof self->command, host->command);
-        self->next = launcher->pools;
-        launcher->pools = self;
+    pthread_mutex_unlock(&self->lock);
+    return is_found;
+}
+
+static void count_life(struct used_process *used) {
+    struct wear *wear = &used->wear;
+    if (wear->lives++ % LIVES_PER_MEASUREMENT != 0)
+        return;
+
+    struct core_meter meter;
+    core_meter_open_process(&meter, used->process.pid);
+    wear->bytes = meter.totals.resident_bytes;
+    core_meter_close(&meter);
+
+    if (wear->lives == 1)
+        wear->first_bytes = wear->bytes;
+}
+
+static bool is_worn_out(const struct wear *wear) {
+    return wear->lives >= LIVES_MAX || wear->bytes > GROWTH_MAX * wear->first_bytes;
+}
+
+/* The caller holds the lock. */
+static bool has_room(const struct process_pool *self, int64_t bytes) {
+    for (int i = 0; i < self->idle_count; i++)
+        bytes += self->idle[i].wear.bytes;
+    return !self->has_stopped && self->idle_count < IDLE_MAX && bytes <= IDLE_BYTES_MAX;
+}
+
+static void empty_log(struct process *process) {
+    struct text path = text_local(PATH_MAX);
+    process_log(process, &path);
+    if (truncate(path.data, 0) == 0)
+        process->log_begin = 0;
+}
+
+/* Keeps a process whose life is over, or else closes it. */
+static void put_idle(struct process_pool *self, struct used_process *used) {
+    count_life(used);
+    empty_log(&used->process);
+
+    pthread_mutex_lock(&self->lock);
+    const bool is_kept = !is_worn_out(&used->wear) && has_room(self, used->wear.bytes);
+    if (is_kept)
+        self->idle[self->idle_count++] = *used;
+    pthread_mutex_unlock(&self->lock);
+
+    if (!is_kept)
+        process_close(&used->process);
+}
+
+/* ---- what new processes have done ---- */
+
+/* Returns the index of a kind, which is added if it is new; or KINDS_MAX if there is no room. */
+static int intern_kind(struct step_kinds *self, const struct step_kind *kind) {
+    int i = 0;
+    while (i < self->count &&
+           (self->kind[i].role != kind->role || self->kind[i].acts != kind->acts ||
+            !text_equal(self->kind[i].type, kind->type)))
+        i++;
+
+    if (i == self->count && i < KINDS_MAX)
+        self->kind[self->count++] = *kind;
+    return i;
+}
+
+/* Notes the order of the steps in a life, and returns whether it is novel. */
+static bool note_order(struct process_pool *self, const struct step_kinds *kinds) {
+    uint64_t missing = UINT64_MAX;
+    bool is_novel = false;
+
+    pthread_mutex_lock(&self->lock);
+    for (int i = 0; i < kinds->count; i++) {
+        const int kind = intern_kind(&self->kinds, &kinds->kind[i]);
+        if (kind == KINDS_MAX)
+            continue;
+
+        is_novel |= (missing & ~self->came_without[kind]) != 0;
+        self->came_without[kind] |= missing;
+        missing &= ~(UINT64_C(1) << kind);
     }
 
-    pthread_mutex_unlock(&launcher->lock);
+    pthread_mutex_unlock(&self->lock);
+    return is_novel;
+}
+
+/* Takes the record over if there is room for it. */
+static void add_reference(struct process_pool *self, struct life *life) {
+    pthread_mutex_lock(&self->lock);
+    if (self->reference_count < REFERENCES_MAX) {
+        self->reference[self->reference_count++] = *life;
+        *life = (struct life){ .is_full = false };
+    }
+
+    pthread_mutex_unlock(&self->lock);
+}
+
+/* ---- probes and audits ---- */
+
+/* Returns whether a process repeats a life.  If not, it is closed. */
+static bool repeats(struct process_pool *self, struct process *process, const struct life *life,
+                    int64_t timeout_ns) {
+    const enum replay_end end = life_replay(life, process, timeout_ns);
+    if (process_has_files(process))
+        stop_reuse(self, OBSTACLE_FILES);
+    else if (end == REPLAY_DIFFERS)
+        stop_reuse(self, OBSTACLE_LEFTOVER);
+    else if (end == REPLAY_SAME)
+        return true;
+
+    process_close(process);
+    return false;
+}
+
+/* Probes a process if that is due.  One that does not pass is closed. */
+static bool passes_probe(struct process_pool *self, struct process *process) {
+    const struct life *life = NULL;
+
+    pthread_mutex_lock(&self->lock);
+    if (self->probes < FIRST_PROBES || self->reuses % REUSES_PER_PROBE == 0) {
+        life = &self->reference[rng_below(&self->rng, (uint32_t)self->reference_count)];
+        self->probes++;
+    }
+
+    pthread_mutex_unlock(&self->lock);
+    return life == NULL || repeats(self, process, life, ANSWER_STEP_NS);
+}
+
+static void audit(const struct pool_run *run, struct life *life) {
+    struct used_process fresh = { { .in = -1, .out = -1 }, { .run = run->number } };
+    struct err_info info;
+    if (process_start(&fresh.process, run->host->launcher, run->host->command, &info) != ERR_NONE ||
+        !repeats(run->pool, &fresh.process, life, ANSWER_INIT_NS))
+        return;
+
+    add_reference(run->pool, life);
+    put_idle(run->pool, &fresh);
+}
+
+/* ---- for its owner ---- */
+
+struct process_pool *pool_open(void) {
+    struct process_pool *self = calloc(1, sizeof *self);
+    if (self == NULL)
+        return NULL;
+
+    ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
+    rng_init(&self->rng, 1);
     return self;
 }
 
-void pool_record(struct process_pool *self, struct host *host, uint8_t node) {
-    /* The first line is `init`; it is recorded as that of a second life. */
-    struct probe *probe = &self->probe[node];
-    const char *type = host->node[node].asked, *line = host->line;
-    size_t length = host->line_bytes;
-    struct text init = text_local(1024);
-    if (probe->lines.count == PROBE_LINES)
+void pool_close(struct process_pool *self) {
+    if (self == NULL)
         return;
 
-    for (int i = 0; i < probe->lines.count; i++) {
-        if (text_equal(probe->type[i], type))
-            return;
-    }
+    for (int i = 0; i < self->idle_count; i++)
+        process_close(&self->idle[i].process);
+    for (int i = 0; i < self->reference_count; i++)
+        life_free(&self->reference[i]);
 
-    if (probe->lines.count == 0) {
-        program_begin_line(&host->header, &(struct line_head){ .from = NODE_NONE, .to = node },
-                           &init);
-        /* Nothing is stored (NULL), and the life is number 2. */
-        program_add_init(&host->header, node, NULL, 2, &init);
-        text_add_char(&init, '}');
-        line = init.data;
-        length = init.length;
-    }
-
-    text_copy(probe->type[probe->lines.count], EVENT_WORD_BYTES, type);
-    host->no_memory |= answer_add(&probe->lines, line, length) != ANSWER_WHOLE;
+    pthread_mutex_destroy(&self->lock);
+    free(self);
 }
 
-/* Writes all lines of a probe to a process, and collects its answers in *out.  Returns false if
- * one was not whole, or if the process wrote more. */
-static bool run_probe(const struct probe *probe, struct process *process, struct answer *out) {
-    /* The lines are written as one, without the last newline, which process_write_line() adds. */
-    struct answer one = { 0 };
-    bool whole = process_write_line(process, probe->lines.lines.data, probe->lines.lines.end - 1);
-    for (int i = 0; i < probe->lines.count && whole; i++) {
-        whole = answer_read(&one, process, ANSWER_INIT_NS) == ANSWER_WHOLE &&
-                answer_add(out, one.lines.data, one.lines.end) == ANSWER_WHOLE;
-    }
-
-    answer_free(&one);
-    return whole && buffer_bytes(&process->output) == 0;
+enum reuse_obstacle pool_obstacle(struct process_pool *self) {
+    pthread_mutex_lock(&self->lock);
+    const enum reuse_obstacle obstacle = self->obstacle;
+    pthread_mutex_unlock(&self->lock);
+    return obstacle;
 }
 
-/* Returns whether a used process answers the node's probe as a new one does, and has no files.
- * The expected answers are taken from a new process when they are first needed.  One failure
- * ends all reuse in this pool. */
-static bool is_like_new(struct process_pool *self, struct process *process, uint8_t node) {
-    struct launcher *launcher = process->launcher;
-    struct probe *probe = NULL;
-    pthread_mutex_lock(&launcher->lock);
-    if (self->recorded && !self->failed) /* the first run may have had fewer nodes */
-        probe = &self->probe[self->probe[node].lines.count > 0 ? node : 0];
+const atomic_bool *pool_stop(const struct process_pool *self) {
+    return &self->has_stopped;
+}
 
-    if (probe != NULL && probe->expected.count == 0) {
-        struct process fresh = { .in = -1, .out = -1 };
-        struct err_info info;
-        /* The lock is held meanwhile, so that only one thread fills `expected`; it never changes
-         * afterwards.  Without lines there is no way to test a process. */
-        self->failed = probe->lines.count == 0 ||
-                       process_start(&fresh, launcher, self->command, &info) != ERR_NONE ||
-                       !run_probe(probe, &fresh, &probe->expected) || process_has_files(&fresh);
-        process_close(&fresh);
-        if (self->failed)
-            probe = NULL;
-    }
+bool pool_is_tainted(const struct process_pool *self) {
+    return self->is_tainted;
+}
 
-    const bool is_sample = ++self->reuses <= FIRST_PROBES || self->reuses % PROBE_ONE_IN == 0;
-    pthread_mutex_unlock(&launcher->lock);
-    if (probe == NULL)
+void pool_distrust(struct process_pool *self) {
+    stop_reuse(self, OBSTACLE_LEFTOVER);
+    self->is_tainted = true;
+}
+
+void pool_test_now(struct process_pool *self) {
+    struct used_process used;
+    while (self->reuses > 0 && self->probes < FIRST_PROBES && take_idle(self, 0, &used) &&
+           passes_probe(self, &used.process))
+        put_idle(self, &used);
+}
+
+/* ---- for a run ---- */
+
+struct pool_run *pool_join(struct process_pool *pool, struct host *host) {
+    if (pool == NULL || pool->has_stopped)
+        return NULL;
+
+    struct pool_run *self = calloc(1, sizeof *self + host->header.elect.nodes * sizeof *self->node);
+    if (self == NULL)
+        return NULL;
+
+    self->pool = pool;
+    self->host = host;
+    pthread_mutex_lock(&pool->lock);
+    self->number = ++pool->runs;
+    pthread_mutex_unlock(&pool->lock);
+    return self;
+}
+
+/* Returns false if another thread has met an obstacle meanwhile. */
+static bool count_reuse(struct process_pool *self) {
+    pthread_mutex_lock(&self->lock);
+    const bool is_allowed = !self->has_stopped;
+    self->reuses += is_allowed;
+    pthread_mutex_unlock(&self->lock);
+    return is_allowed;
+}
+
+bool pool_begin_life(struct pool_run *self, uint8_t node) {
+    if (self == NULL)
         return false;
 
-    struct answer got = { .count = 0 };
-    const bool same = !process_has_files(process) &&
-                      (!is_sample || (run_probe(probe, process, &got) &&
-                                      got.lines.end == probe->expected.lines.end &&
-                                      answer_difference(&got, &probe->expected) == got.lines.end));
-    answer_free(&got);
-    pthread_mutex_lock(&launcher->lock);
-    self->failed |= !same;
-    pthread_mutex_unlock(&launcher->lock);
-    return same;
-}
+    struct pool_node *own = &self->node[node];
+    struct process *process = &self->host->node[node].process;
+    own->is_recorded = !process_has_files(process);
+    own->wear = (struct wear){ .lives = 0 };
+    own->kinds.count = 0;
 
-static off_t log_bytes(const struct process *process) {
-    struct text path = text_local(PATH_MAX);
-    struct stat status;
-    process_log(process, &path);
-    return stat(path.data, &status) == 0 ? status.st_size : 0;
-}
-
-/* A node's log is not to have what its process wrote in a probe, or in another run. */
-static void cut_log(struct process *process, off_t bytes) {
-    struct text path = text_local(PATH_MAX);
-    process_log(process, &path);
-    if (log_bytes(process) > bytes && truncate(path.data, bytes) == 0)
-        process->log_begin = bytes;
-}
-
-void pool_take(struct process_pool *self, struct host *host, uint8_t node) {
-    struct process *process = &host->node[node].process, idle = { .pid = 0 };
-    if (process->pid != 0) { /* from its last life */
-        const off_t bytes = log_bytes(process);
-        if (!is_like_new(self, process, node))
-            process_kill(process);
-        cut_log(process, bytes);
-        return;
+    struct used_process used;
+    if (!own->is_recorded || !take_idle(self->pool, self->number, &used))
+        return false;
+    if (!passes_probe(self->pool, &used.process) || !count_reuse(self->pool)) {
+        process_close(&used.process);
+        return false;
     }
-
-    /* Another process would have another folder, and another log. */
-    if (process_has_files(process) || (process->launcher != NULL && log_bytes(process) > 0))
-        return;
-
-    pthread_mutex_lock(&host->launcher->lock);
-    if (self->idle_count > 0)
-        idle = self->idle[--self->idle_count];
-
-    pthread_mutex_unlock(&host->launcher->lock);
-    if (idle.pid == 0)
-        return;
 
     process_close(process);
-    *process = idle;
-    /* One that fails the test is given up with its folder, which may have files of another run. */
-    if (is_like_new(self, process, node))
-        cut_log(process, 0);
-    else
-        process_close(process);
+    *process = used.process;
+    own->wear = used.wear;
+    return true;
 }
 
-void pool_return(struct process_pool *self, struct host *host, bool records) {
-    pthread_mutex_lock(&host->launcher->lock);
-    self->recorded |= records;
-    for (uint8_t node = 0; node < host->header.elect.nodes; node++) {
-        struct host_node *program = &host->node[node];
-        /* Output that has not been taken would be mistaken for the answer to the next probe. */
-        if (host->sim.ring.err != ERR_NONE || !program->has_memory || program->mistakes != 0 ||
-            program->process.pid == 0 || buffer_bytes(&program->process.output) > 0)
-            continue;
-
-        struct process *idle = realloc(self->idle, (self->idle_count + 1) * sizeof *idle);
-        if (idle == NULL)
-            break;
-
-        self->idle = idle;
-        idle[self->idle_count++] = program->process;
-        program->process = (struct process){ .in = -1, .out = -1 };
-    }
-
-    pthread_mutex_unlock(&host->launcher->lock);
+void pool_note_line(struct pool_run *self, uint8_t node) {
+    if (self != NULL && self->node[node].is_recorded)
+        life_add_line(&self->node[node].life, self->host->line, self->host->line_bytes);
 }
 
-static void end_idle(struct process_pool *self) {
-    while (self->idle_count > 0)
-        process_close(&self->idle[--self->idle_count]);
+void pool_note_answer(struct pool_run *self, uint8_t node, const struct answer *answer,
+                      enum answer_end end) {
+    if (self == NULL)
+        return;
+
+    struct pool_node *own = &self->node[node];
+    own->is_recorded &= end == ANSWER_WHOLE;
+    if (!own->is_recorded || own->life.is_full)
+        return;
+
+    const struct host_node *program = &self->host->node[node];
+    struct step_kind kind = { .role = role_by_name(program->reported.role),
+                              .acts = answer->count > 1 };
+    text_copy(kind.type, sizeof kind.type, program->asked);
+    (void)intern_kind(&own->kinds, &kind);
+    life_add_answer(&own->life, answer);
 }
 
-void pool_start_afresh(struct launcher *launcher) {
-    pthread_mutex_lock(&launcher->lock);
-    for (struct process_pool *self = launcher->pools; self != NULL; self = self->next) {
-        /* As long as every reuse has been probed, the processes may stay. */
-        if (self->reuses > FIRST_PROBES)
-            end_idle(self);
-        self->reuses = 0;
-    }
-
-    pthread_mutex_unlock(&launcher->lock);
+/* Has a node's program kept to the protocol, and has all that it wrote been read? */
+static bool has_ended_well(const struct pool_run *self, uint8_t node) {
+    const struct host_node *program = &self->host->node[node];
+    return self->node[node].is_recorded && self->host->sim.ring.err == ERR_NONE &&
+           program->mistakes == 0 && program->process.pid != 0 &&
+           buffer_bytes(&program->process.output) == 0;
 }
 
-void pool_free_all(struct launcher *launcher) {
-    while (launcher->pools != NULL) {
-        struct process_pool *self = launcher->pools;
-        launcher->pools = self->next;
-        end_idle(self);
+static void take_back(struct pool_run *self, struct pool_node *own, struct process *process) {
+    const bool is_novel = note_order(self->pool, &own->kinds);
+    if (own->wear.lives == 0)
+        add_reference(self->pool, &own->life);
+    else if (is_novel)
+        audit(self, &own->life);
 
-        for (uint8_t node = 0; node < NODES_MAX; node++) {
-            answer_free(&self->probe[node].lines);
-            answer_free(&self->probe[node].expected);
-        }
+    own->wear.run = self->number;
+    put_idle(self->pool, &(struct used_process){ *process, own->wear });
+    *process = (struct process){ .in = -1, .out = -1 };
+}
 
-        free(self->idle);
-        free(self);
-    }
+void pool_end_life(struct pool_run *self, uint8_t node) {
+    if (self == NULL)
+        return;
+
+    struct pool_node *own = &self->node[node];
+    struct process *process = &self->host->node[node].process;
+    if (process_has_files(process))
+        stop_reuse(self->pool, OBSTACLE_FILES);
+    else if (has_ended_well(self, node) && !self->pool->has_stopped)
+        take_back(self, own, process);
+
+    own->is_recorded = false;
+    life_free(&own->life);
+}
+
+void pool_leave(struct pool_run *self) {
+    for (uint8_t node = 0; self != NULL && node < self->host->header.elect.nodes; node++)
+        pool_end_life(self, node);
+    free(self);
 }
