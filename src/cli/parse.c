@@ -644,6 +644,10 @@ static enum err check_required(enum property property, const struct subject *sub
                                 setting_prefix(i), row->word);
     }
 
+    if (property >= PROPERTY_OWN && property_is_on_request(property))
+        return err_describe(info, ERR_USAGE, "%s needs no --require, and is checked only %s", name,
+                            property_info(property)->help);
+
     /* QUORUM_NONE is the policy of those whose quorum is not known. */
     if (property_is_on_request(property) || property_applies(property, subject, QUORUM_NONE))
         return ERR_NONE;

@@ -61,9 +61,9 @@ struct app_summary {
     int64_t missed_limit_us; /* it was not back although the cluster served so long; else 0 */
 };
 
-/* How many jobs of a service were finished more than once, and how many never. */
+/* How many scheduled jobs were finished more than once, and how many never. */
 struct job_summary {
-    bool applies;              /* it is a service; otherwise all is zero */
+    bool applies;              /* the subject can have jobs; otherwise all is zero */
     int64_t repeated, skipped; /* each may be SUMMARY_UNMEASURED */
 };
 

@@ -21,6 +21,7 @@
 #include "report/subject_report.h"
 #include "report/timeline.h"
 #include "runtime/io/writer.h"
+#include "systems/subject/judge/properties.h"
 #include "systems/subject/report/sandbox_report.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/trace/client_summary.h"
@@ -124,6 +125,8 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
         "two copies do not work under the same lock for longer than --overlap";
 
     if (setup->groups.has_job) {
+        phrases->check[PROPERTY_J1] = "no job is finished twice";
+        phrases->check[PROPERTY_J2] = "each period has its job, unless a fault excuses it";
         phrases->check[PROPERTY_S2] =
             "two copies do not run the same job at once for longer than --overlap";
         phrases->definition[SUMMARY_SPLIT_BRAIN] =

@@ -49,7 +49,7 @@ void job_skip_describe(const struct job_skip *self, struct text *out) {
     static const char *const excuses[EXCUSE_KINDS] = {
         [EXCUSE_STORE] = "the store was unreachable",
         [EXCUSE_CLOCK] = "a clock was stepped",
-        [EXCUSE_HOLDER] = "the holder was killed, crashed, paused or cut off",
+        [EXCUSE_HOLDER] = "the holder was killed, crashed, paused or partitioned",
     };
 
     add_skipped(self, out);

@@ -102,7 +102,7 @@ static void forget(struct jobs *self, struct job_skip *skip) {
 
 /* Forgets the oldest skip that is decided.  If none is, one from the middle goes uncounted, so that
  * the oldest still reach their deadlines. */
-static void make_room(struct jobs *self) {
+static void forget_one(struct jobs *self) {
     int at = 0;
     while (at < JOB_SKIPS_MAX / 2 && !job_skip_counts(&self->skip[at]))
         at++;
@@ -115,7 +115,7 @@ static void make_room(struct jobs *self) {
 /* Adds a skip that has no jobs as yet. */
 static struct job_skip *add_skip(struct jobs *self, struct job_skip skip) {
     if (self->skip_count == JOB_SKIPS_MAX)
-        make_room(self);
+        forget_one(self);
 
     self->skip[self->skip_count] = skip;
     return &self->skip[self->skip_count++];
