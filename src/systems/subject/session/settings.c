@@ -168,9 +168,7 @@ static const struct setting_info rows[] = {
                       VALUE_PATHS, OWN(config_paths), .is_option = true, .heading = HEADING_SYSTEM,
                       .refusal = "a configuration file is named on the command line: ringleader "
                                  "... --config FILE" },
-    [ROW(APP)] = { "app", "COMMAND",
-                   "run your application outside the cluster; it is served when it prints a line "
-                   "of --works",
+    [ROW(APP)] = { "app", "COMMAND", "your application; it is served when it prints --works",
                    VALUE_COMMAND, OWN(app), .is_option = true, .heading = HEADING_APP,
                    .refusal = APP_IN_FILE, .property = "application" },
     [ROW(REQUEST)] = { "request", "COMMAND", "or it is served when this command succeeds beside it",
