@@ -14,7 +14,7 @@ WRITTEN = man='$(SHARE)/man/man1/ringleader.1' \
 
 # Files to read and to copy.  Their folders keep the names that they have in assets and src.
 SHARED = $(filter-out %/menu.txt,$(wildcard assets/scenarios/*.ring assets/scenarios/systems/*.ring \
-    assets/nodes/* assets/services/* assets/applications/* assets/manual/*.md assets/ci/*.yml \
+    assets/nodes/* assets/libraries/* assets/services/* assets/applications/* assets/manual/*.md assets/ci/*.yml \
     $(PYTHON_FILES) src/adapters/pyproject.toml src/adapters/ringleader/py.typed src/adapters/logs/*.logs))
 shared_folder = $(SHARE)/ringleader/$(patsubst assets/%,%,$(1:src/%=%))
 

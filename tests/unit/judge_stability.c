@@ -97,6 +97,80 @@ TEST(each_fault_in_the_majority_excuses_until_it_has_worn_off) {
     }
 }
 
+/* C shows a heartbeat interval of 50 ms and dies, and A shows a timeout of 400 ms.  A leads from
+ * 700 ms on. */
+static void elect_a_slowly(int delay_ms, bool pauses) {
+    trace_begin_programs(put_to_monitor);
+    trace.header.programs.stable = true;
+    trace.header.elect.timers.hop_us = MS(5);
+    judge_from_start(1u << PROPERTY_L3);
+    JUDGE("0 ABC starts\n"
+          "10 C leads in term 1\n"
+          "45 C sends to A\n50 A gets from C\n"
+          "95 C sends to A\n100 A gets from C\n"
+          "110 C stops\n"
+          "110 delay %dms\n",
+          delay_ms);
+    if (pauses)
+        JUDGE("200 A pauses\n500 A resumes\n");
+
+    JUDGE("500 A wakes\n"
+          "500 A sends to B\n"
+          "500 A is candidate in term 2\n"
+          "600 B gets from A\n"
+          "600 B is follower in term 2\n"
+          "700 A leads in term 2\n");
+}
+
+static void back_a_slowly(int delay_ms, bool pauses) {
+    elect_a_slowly(delay_ms, pauses);
+    JUDGE("700 B follows A in term 2\n");
+    for (int ms = 750; ms < 1000; ms += 50)
+        heartbeat(ms, 'B');
+}
+
+TEST(a_constant_delay_excuses_only_if_the_timers_leave_no_room_for_it) {
+    back_a_slowly(69, false);
+    a_must_stay(1000);
+
+    back_a_slowly(70, false);
+    a_may_go(1000);
+}
+
+TEST(a_change_of_the_delay_is_a_fault) {
+    back_a_slowly(30, false);
+    JUDGE("990 delay 40ms\n");
+    a_may_go(1000);
+}
+
+TEST(a_node_that_was_paused_shows_no_timeout) {
+    back_a_slowly(30, true);
+    a_may_go(1000);
+}
+
+TEST(a_delay_excuses_a_leader_whose_lease_runs_out) {
+    back_a_slowly(30, false);
+    JUDGE("990 A leases term 2 until 1000\n");
+    a_may_go(1000);
+
+    back_a_slowly(30, false);
+    JUDGE("990 A leases term 2 until 1100\n");
+    a_must_stay(1000);
+}
+
+TEST(a_new_leader_may_give_up_by_itself_only_after_a_fault_or_without_its_voters) {
+    static const char *const reasons[] = { "delay 31ms", "B is candidate in term 3", "B stops" };
+    elect_a_slowly(30, false);
+    JUDGE("750 A wakes\n");
+    a_must_stay(750);
+
+    for (size_t i = 0; i < COUNT_OF(reasons); i++) {
+        elect_a_slowly(30, false);
+        JUDGE("740 %s\n750 A wakes\n", reasons[i]);
+        a_may_go(750);
+    }
+}
+
 TEST(what_is_told_excuses_the_leader_for_as_long_as_it_leads) {
     static const char *const commands[] = { "resign A", "tell C {\"type\":\"stand\"}" };
     for (size_t i = 0; i < COUNT_OF(commands); i++) {

@@ -49,9 +49,12 @@ static void add_state(struct text *out) {
 }
 
 static void add_survives(struct text *out) {
-    text_add(out, parsed.survives >> SURVIVES_WIPE & 1 ? " wipe" : "");
-    text_add(out, parsed.survives >> SURVIVES_CLOCK_STEP & 1 ? " clock" : "");
-    text_add(out, parsed.survives >> SURVIVES_DISK_FAILURE & 1 ? " disk" : "");
+    for (int i = 0; i < SURVIVES_COUNT; i++) {
+        if (parsed.survives.claimed >> i & 1)
+            text_addf(out, " +%s", survivable_info[i].word);
+        if (parsed.survives.waived >> i & 1)
+            text_addf(out, " -%s", survivable_info[i].word);
+    }
 }
 
 /* What was understood, and after ! what was wrong. */
@@ -76,7 +79,7 @@ static void line(const char *written, struct text *out) {
         break;
     case PARSED_READY:
         text_add(out, "ready");
-        if (good && parsed.survives != 0)
+        if (good)
             add_survives(out);
         break;
     case PARSED_STATE:
@@ -169,19 +172,20 @@ static void surviving(const char *list, struct text *out) {
 }
 
 TEST(a_program_may_list_the_faults_that_it_survives) {
-    STORY(surviving, "['clock-step']                 => ready clock\n"
-                     "['disk-failure','wipe','wipe'] => ready wipe disk\n"
+    STORY(surviving, "['clock-step']                 => ready +clock-step\n"
+                     "['disk-failure','wipe','wipe'] => ready +wipe +disk-failure\n"
+                     "['no-duplicate','wipe']        => ready +wipe -duplicate\n"
                      "[]                             => ready\n"
                      "null                           => ready\n");
 }
 
 TEST(a_wrong_list_of_faults_is_refused_with_the_right_words) {
     STORY(surviving,
-          "'wipe' => [...] ! 'survives' of 'init_ok' is 'wipe'; expected a list with any of "
-          "'wipe', 'clock-step', 'disk-failure'\n"
-          "['wipe','fire'] => [...] ! 'survives' of 'init_ok' is ['wipe','fire']; [...]\n"
-          "[1]             => [...] ! 'survives' of 'init_ok' is [1]; [...]\n"
-          "{'wipe':true}   => [...] ! 'survives' of [...]\n");
+          "'wipe' => [...] ! 'survives' has 'wipe'; expected a list of [no-]wipe|[...]|slow-disk\n"
+          "['wipe','no-fire'] => [...] ! 'survives' has 'no-fire'; [...]\n"
+          "['loss','no-loss'] => [...] ! 'survives' has both 'loss' and 'no-loss'\n"
+          "[1]                => [...] ! 'survives' has 1; [...]\n"
+          "{'wipe':true}      => [...] ! 'survives' has [...]\n");
 }
 
 TEST(a_message_for_ringleader_has_a_type_that_it_knows) {

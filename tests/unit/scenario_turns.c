@@ -10,7 +10,7 @@
 #include "core/trace/header.h"
 #include "core/trace/survives.h"
 
-enum { SEEDS = 2000, SURVIVES_ALL = (1 << SURVIVES_COUNT) - 1, MESSAGES = 3 };
+enum { SEEDS = 2000, SURVIVES_ALL = SURVIVES_IF_CLAIMED, MESSAGES = 3 };
 
 static struct trace_header programs(uint8_t nodes) {
     return (struct trace_header){ .subject = &subject_program, .elect.nodes = nodes };
@@ -20,7 +20,7 @@ static struct draw_menu menu_for(uint8_t nodes, unsigned survives, int messages)
     const struct trace_header header = programs(nodes);
     const struct program_profile profile = { .failover_us = US_PER_S,
                                              .stores = true,
-                                             .survives = survives };
+                                             .survives.claimed = survives };
     return draw_menu_of_simulation(&header, &profile, messages);
 }
 
@@ -80,13 +80,14 @@ static void take_fault(struct drawn *self, const struct draw_menu *menu,
     assert_int_equal(form->traits & TRAIT_REAL, 0);
     assert_true(fault->link[0] < menu->nodes && fault->link[1] < menu->nodes);
     assert_true(form->family != FAMILY_TELL || fault->message < menu->message_count);
-    assert_true(!fault->is_lasting || form_has(form, TRAIT_MAY_LAST));
+    assert_true(!fault->is_lasting || form_has(form, TRAIT_MAY_LAST) ||
+                form->family == FAMILY_LATENCY);
 
     self->needs |= (unsigned)(form->family == FAMILY_WIPE) << SURVIVES_WIPE |
                    (unsigned)(form->family == FAMILY_CLOCK) << SURVIVES_CLOCK_STEP |
                    (unsigned)breaks_disk << SURVIVES_DISK_FAILURE;
     self->tells |= form->family == FAMILY_TELL;
-    self->lasts |= fault->is_lasting;
+    self->lasts |= fault->is_lasting && form->family != FAMILY_LATENCY;
     self->waits_for_steps |= fault->moment > MOMENT_TOGETHER;
 }
 
@@ -113,6 +114,45 @@ TEST(a_cluster_of_any_size_gets_only_what_is_on_its_menu) {
 TEST(a_fault_that_not_every_election_survives_is_drawn_just_if_the_program_names_it) {
     for (unsigned survives = 0; survives <= SURVIVES_ALL; survives++)
         assert_int_equal(draw_many(menu_for(3, survives, 0)).needs, survives);
+}
+
+/* Does any seed give a program that waives these faults a statement with this word? */
+static bool draws(unsigned waived, const char *word) {
+    const struct trace_header header = programs(5);
+    const struct program_profile profile = { US_PER_S, .stores = true,
+                                             .survives.waived = (uint16_t)waived };
+    struct draw_menu menu = draw_menu_of_simulation(&header, &profile, MESSAGES);
+
+    for (uint64_t seed = 0; seed < SEEDS; seed++) {
+        menu.tests_stability = seed > SEEDS / 2;
+        menu.leaves_faults = seed % 5 == 0;
+        const struct schedule schedule = schedule_draw(&menu, seed);
+        for (int i = 0; i < schedule.count; i++) {
+            if (strstr(schedule.fault[i].form->begin, word) != NULL)
+                return true;
+        }
+    }
+
+    return false;
+}
+
+TEST(a_fault_is_drawn_unless_it_is_waived) {
+    static const struct {
+        unsigned fault;
+        const char *word;
+    } rows[] = {
+        { SURVIVES(DUPLICATE), "duplicate" }, { SURVIVES(REORDER), "reorder" },
+        { SURVIVES(LOSS), "loss" },           { SURVIVES(DELAY), "delay" },
+        { SURVIVES(DELAY), "{latency}" },     { SURVIVES(PARTITION), "cut" },
+        { SURVIVES(PARTITION), "isolate" },   { SURVIVES(PAUSE), "pause" },
+        { SURVIVES(RESTART), "kill" },        { SURVIVES(DRIFT), "drift" },
+        { SURVIVES(SLOW_DISK), "disk" },
+    };
+
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        assert_false(draws(rows[i].fault, rows[i].word));
+        assert_true(draws(~rows[i].fault, rows[i].word));
+    }
 }
 
 TEST(a_program_is_told_something_just_if_there_are_messages) {

@@ -1,7 +1,7 @@
 /* A trace written by hand.  Each line has a time, and then nothing, a command such as `cut A B`,
  * `list 2 AB [joining X] [leaving X]`, or what one or several nodes do:
  *
- *     A starts [in term 1, voted B, until T]   stops, pauses, resumes, campaigns, resigns
+ *     A starts [in term 1, voted B, until T]   stops, pauses, resumes, wakes, campaigns, resigns
  *     A is elected in term 1                   follower, leader, or any role of a program
  *     B votes for A in term 1 until T          follows A; releases A
  *     A leases term 1 by AB until T [list N]   leads: is leader, and leases
@@ -196,8 +196,8 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
         { "wins", EVENT_LEASE },         { "writes", EVENT_LEADER_WRITE },
         { "passes", EVENT_WRITE },       { "bounces", EVENT_WRITE },
         { "sends", EVENT_SEND },         { "gets", EVENT_DELIVER },
-        { "drops", EVENT_DROP },         { "fails", EVENT_ERROR },
-        { "stores", EVENT_STORE },
+        { "wakes", EVENT_ALARM },        { "drops", EVENT_DROP },
+        { "fails", EVENT_ERROR },        { "stores", EVENT_STORE },
     };
     const struct elect_config *config = &trace.header.elect;
     size_t row = 0;

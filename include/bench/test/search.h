@@ -58,6 +58,7 @@ struct test_request {
     X(WORST_RECOVERY, "worst_recovery_us", MAXIMUM)                                                \
     X(SITUATIONS, "situation_bits", BITS)    /* that were seen, or cannot occur */                 \
     X(REQUIRED, "required_bits", BITS)       /* as run_spec.required */                            \
+    X(WAIVED, "waived_bits", BITS)           /* as survival.waived */                              \
     X(TWO_LEADERS, "two_leaders_bits", BITS) /* the subject's properties that forbid them */
 
 /* Those of search_clusters(). */

@@ -5,6 +5,7 @@
 #include <stdint.h>
 
 #include "core/base/node.h"
+#include "core/judge/seen_timers.h"
 #include "core/judge/unjudged.h"
 #include "core/trace/event.h"
 
@@ -20,12 +21,18 @@ struct judge_stability {
     struct node_set voters;  /* as of the last event */
     struct node_set bad_disks;
     struct node_set mute; /* polled nodes that start, stop, or give no answer */
-    int64_t doubted_us;   /* when the last doubtful message was delivered */
+    int64_t doubted_us;   /* until when a doubtful message that was delivered may have an effect */
     uint8_t prompter;     /* whose message the leader is answering, or NODE_NONE */
+    int64_t lease_us;     /* the end of its lease, as last reported; or TIME_NEVER */
+    int64_t commanded_us; /* when a fault last began or ended */
+    struct seen_timers timers;
     struct watched_node {
         bool is_settled;       /* it follows the leader, and its timers have seen no fault */
         bool may_hold_votes;   /* it has got a doubtful message, and has not settled since */
         int64_t quiet_us;      /* since when it has followed without a fault; or TIME_PAST */
+        int64_t delay_us;      /* of its link with the leader, both ways together */
+        uint32_t term;         /* as last reported */
+        int64_t term_us;       /* when it entered that */
         bool gets_heartbeats;  /* the leader has sent it a heartbeat */
         int heartbeats;        /* how many of those since quiet_us have arrived */
         uint64_t heartbeat_id; /* the one that is on its way and will count, or 0 */

@@ -24,7 +24,8 @@
     X(CLOCK, 1)                                                                                    \
     X(HOLD, 0)                                                                                     \
     X(DRIFT, 0)                                                                                    \
-    X(TELL, 0)
+    X(TELL, 0)                                                                                     \
+    X(LATENCY, 0)
 
 enum fault_family {
 #define X(symbol, ...) FAMILY_##symbol,
@@ -106,6 +107,7 @@ struct form_words {
     const char *step;      /* how far a clock jumps */
     const char *drift;     /* the greatest that the timers allow for, in ppm */
     const char *slack;     /* the longest delay with which no hop times out */
+    const char *latency;   /* of a slow network, one way */
     const char *message;   /* one of --tell */
 };
 

@@ -12,5 +12,5 @@
 void state_take_command(struct state *self, const struct command *command);
 /* Is the command's effect already in place?  False if the state cannot show it. */
 bool state_reflects(const struct state *self, const struct command *command);
-/* Does the link work, and neither delay, lose nor reorder messages? */
-bool state_is_prompt(const struct state *self, uint8_t from, uint8_t to);
+/* Does the link work, and neither lose nor reorder messages? */
+bool state_is_reliable(const struct state *self, uint8_t from, uint8_t to);

@@ -15,6 +15,7 @@
 #include "core/sim/sim.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
+#include "core/trace/survives.h"
 #include "runtime/program/answer.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/node_protocol.h"
@@ -91,7 +92,7 @@ struct host {
     bool no_memory;                       /* the run is over */
     bool stuck;                           /* has reported that nothing can happen any more */
     unsigned mistakes;                    /* of all nodes */
-    unsigned survives;                    /* as in the last `init_ok` */
+    struct survival survives;             /* as in the last `init_ok` */
     int64_t missed_us;                    /* see host_missed_limit() */
     /* Set in virtual time, where no time passes during an answer: called after each line to a
      * program. */

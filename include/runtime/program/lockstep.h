@@ -7,6 +7,7 @@
 #include "core/sim/sim.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
+#include "core/trace/survives.h"
 #include "runtime/program/launcher.h"
 
 enum lockstep_kind {
@@ -22,7 +23,7 @@ enum err lockstep_open(const struct trace_header *header, const char *command,
 
 /* Returns the faults that the programs have said they survive: a bit for each enum
  * survivable_fault.  `sim` comes from lockstep_open(). */
-unsigned lockstep_survives(const struct sim *sim);
+struct survival lockstep_survives(const struct sim *sim);
 
 /* Have all its programs handed over their `memory`? */
 bool lockstep_has_memory(const struct sim *sim);

@@ -10,6 +10,7 @@
 #include "core/election/elect.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
+#include "core/trace/survives.h"
 #include "core/trace/voters.h"
 
 enum parsed_kind {
@@ -48,7 +49,7 @@ struct parsed_line {
     bool names_src; /* it says that it is from `src`; NODE_NONE: from ringleader */
     uint8_t src;
     /* READY */
-    unsigned survives; /* a bit for each enum survivable_fault */
+    struct survival survives;
     /* STATE */
     unsigned fields; /* STATE_HAS_… */
     char role[EVENT_WORD_BYTES];

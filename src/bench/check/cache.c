@@ -341,6 +341,8 @@ static void parse_answer(struct cache *self, struct step *step) {
             step->wrong = true;
         if (parsed.kind == PARSED_UNKNOWN)
             step->wrong = true;
+        if (parsed.kind == PARSED_READY)
+            self->waived |= parsed.survives.waived;
 
         /* A `state` changes only the fields that it has. */
         if (parsed.kind == PARSED_STATE) {

@@ -95,6 +95,7 @@ struct cache {
     bool wrote_files;             /* a process that has ended left files */
     bool has_leases;              /* some leader has reported one that runs */
     bool names_leases;            /* some node has given a number for `lease_ms`, if only 0 */
+    unsigned waived;              /* as survival.waived, by any node */
     struct program_method method, needed; /* as it is, and as the programs turn out to need it */
     unsigned varies;           /* VARY_…: for now, questions have another time or seed */
     uint32_t other_seed;       /* unless it is 0, questions have this one for now */

@@ -8,6 +8,7 @@
 #include "bench/explore/config.h"
 #include "bench/explore/search.h"
 #include "bench/explore/search_election.h"
+#include "bench/faults/waiver.h"
 #include "campaign/results_json.h"
 #include "core/base/json.h"
 #include "core/base/macros.h"
@@ -16,6 +17,7 @@
 #include "core/election/timers.h"
 #include "core/judge/unjudged.h"
 #include "core/trace/property.h"
+#include "core/trace/survives.h"
 #include "runtime/io/interrupt.h"
 #include "runtime/io/writer.h"
 
@@ -226,6 +228,12 @@ void check_words_fill(const struct check *check, struct results *results, struct
     entry->story = results_copy(results, check->steps);
     entry->facts = "";
     results_json_add_facts(results, entry, write_facts, check);
+
+    if (check->outcome == CHECK_VIOLATED && check->program.duplicates) {
+        struct text advice = text_local(WORDS_BYTES);
+        waiver_advise(SURVIVES(DUPLICATE), &advice);
+        entry->advice = results_copy(results, advice.data);
+    }
 }
 
 /* ---- what was not explored ---- */

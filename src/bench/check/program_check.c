@@ -36,6 +36,7 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/property.h"
+#include "core/trace/survives.h"
 #include "core/trace/term.h"
 #include "runtime/program/answer.h"
 #include "runtime/program/host.h"
@@ -650,6 +651,29 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t given) {
                                          highest, EXPLORE_TERMS_MAX));
 }
 
+/* Takes the faults that the programs waive out of the bounds.  Message sets still have them, but
+ * what is found there must come again within the bounds. */
+static void spare(struct explore_config *config, unsigned waived) {
+    static const unsigned fault[BOUND_COUNT] = { [BOUND_KILLS] = SURVIVES(RESTART),
+                                                 [BOUND_LOSSES] = SURVIVES(LOSS),
+                                                 [BOUND_DUPLICATES] = SURVIVES(DUPLICATE),
+                                                 [BOUND_LATE] = SURVIVES(DELAY) };
+    for (int i = 0; i < BOUND_COUNT; i++) {
+        if ((waived & fault[i]) != 0)
+            config->bound[i] = 0;
+    }
+
+    config->bounds_late |= (waived & SURVIVES(DELAY)) != 0;
+}
+
+/* Has the model a waived fault that no bound takes out?  Without a clock, messages and timers are
+ * late at will.  And a full link loses messages, as a lossy or a cut one does. */
+static bool has_waived_fault(const struct program_check *check) {
+    const unsigned losing = SURVIVES(LOSS) | SURVIVES(PARTITION);
+    return (!check->method.timed && (check->waived & (SURVIVES(DELAY) | SURVIVES(PAUSE))) != 0) ||
+           (check->waived & losing) == losing;
+}
+
 /* Makes the start state, makes sure that every node hands over its `memory`, and searches. */
 static void explore(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
@@ -807,8 +831,13 @@ static void summarize(struct explorer *self) {
     }
 
     check->answers = cache->steps;
-    for (uint32_t i = 1; i <= check->steps; i++)
+    for (uint32_t i = 1; i <= check->steps; i++) {
         check->waits += self->path[i].action.kind == ACTION_WAIT;
+        check->duplicates |= self->path[i].action.kind == ACTION_DUPLICATE;
+    }
+
+    if (check->broken != PROPERTY_COUNT && check->steps > 0 && has_waived_fault(check))
+        cache_fail(cache, ERR_USAGE, "its counterexample may need a fault that the program waives");
 
     for (int node = 0; node < check->config.elect.nodes; node++)
         cache->wrote_files |= process_has_files(&cache->process[node]);
@@ -860,6 +889,8 @@ static enum err run(struct program_check *check, const char *command, struct lau
     check->config.highest_term =
         derive_terms(cache, check->config.elect.nodes, check->config.highest_term);
     launcher->gives_up = gives_up;
+    check->waived = cache->waived;
+    spare(&check->config, check->waived);
     if (limits->interrupted != NULL && limits->interrupted())
         check->stats.limit = LIMIT_INTERRUPT;
 

@@ -41,7 +41,8 @@ struct program_check {
     struct explore_config config;
 
     struct program_method method;
-    uint32_t runs; /* timed: the random runs that were made */
+    unsigned waived; /* as survival.waived */
+    uint32_t runs;   /* timed: the random runs that were made */
     struct search_stats stats;
     uint32_t answers;     /* that the programs were asked for */
     bool symmetric;       /* the nodes are interchangeable, and the search used that */
@@ -52,6 +53,7 @@ struct program_check {
     enum property broken; /* PROPERTY_COUNT: none */
     uint32_t steps;       /* of its counterexample */
     uint32_t waits;       /* of those steps, in which only time passes */
+    bool duplicates;      /* one of those steps duplicates a message */
     uint32_t replaying;   /* the step whose events program_check_replay() is making */
     bool loses_repeat;    /* the replay is dropping a message that equals the last on its link */
     enum unjudged_reason doubt; /* why there is no verdict at all, or UNJUDGED_NOT */

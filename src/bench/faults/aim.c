@@ -296,6 +296,7 @@ static void end_faults(struct aim *self, int64_t calm_us) {
 static void begin_schedule(struct aim *self, int64_t now_us) {
     const int index = self->schedules_begun++;
     uint64_t seed = self->plan->seed + (uint64_t)index, dropped = 0;
+    self->menu.is_sequel = index > 0;
     self->schedule = schedule_draw(&self->menu, index == 0 ? seed : rng_splitmix64(&seed));
 
     for (int i = 0; i < self->schedule.count && self->reached < ITEMS_MAX; i++)

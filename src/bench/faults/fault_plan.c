@@ -42,7 +42,7 @@ void plan_add_cures(struct fault_plan *self) {
         COMMAND_DELAY, COMMAND_LOSS,  COMMAND_DUPLICATE, COMMAND_REORDER, COMMAND_HEAL,
         COMMAND_DRIFT, COMMAND_CLOCK, COMMAND_DISK,      COMMAND_RESUME,  COMMAND_REVIVE,
     };
-    const bool steps_clocks = (self->aimed->profile.survives >> SURVIVES_CLOCK_STEP & 1) != 0;
+    const bool steps_clocks = (self->aimed->profile.survives.claimed & SURVIVES(CLOCK_STEP)) != 0;
 
     for (size_t i = 0; i < COUNT_OF(cures); i++) {
         if (self->leaves_faults && (cures[i] == COMMAND_HEAL || cures[i] == COMMAND_REVIVE))

@@ -24,6 +24,8 @@ void fault_add_beginning(const struct aimed_fault *self, struct form_words words
         short_duration(timers->vote_timeout_us * CLOCK_STEP_TENTHS / TENTHS_PER_P);
     const struct short_text drift = short_format("%d", (int)timers->drift_ppm);
     const struct short_text slack = short_duration(slack_us(timers));
+    const struct short_text latency =
+        short_duration(timers->vote_timeout_us * self->round_trip_percent / 100 / 2);
 
     if (words.target == NULL)
         words.target = targets[self->target];
@@ -32,6 +34,7 @@ void fault_add_beginning(const struct aimed_fault *self, struct form_words words
     words.step = step.data;
     words.drift = drift.data;
     words.slack = slack.data;
+    words.latency = latency.data;
     ENSURE(form_words_fill(&words, self->form->begin, separator, out));
 }
 

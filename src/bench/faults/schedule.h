@@ -89,13 +89,14 @@ struct aimed_fault {
     int length_tenths; /* two faults that overlap end together, after the length of the second */
 
     /* The rest is 0 in episodes. */
-    uint8_t skips;        /* so many steps of its kind pass before it strikes */
-    uint8_t delay_hops;   /* after that step; with 1, the step's messages arrive first */
-    uint8_t quiet_tenths; /* no turn follows sooner, so that it can take its course */
-    uint8_t outlasts;     /* its length counts from so many turns later */
-    uint8_t length_hops;  /* is added to its length */
-    bool is_lasting;      /* it is never repaired */
-    uint16_t message;     /* the index of the one of --tell */
+    uint8_t skips;              /* so many steps of its kind pass before it strikes */
+    uint8_t delay_hops;         /* after that step; with 1, the step's messages arrive first */
+    uint8_t quiet_tenths;       /* no turn follows sooner, so that it can take its course */
+    uint8_t outlasts;           /* its length counts from so many turns later */
+    uint8_t length_hops;        /* is added to its length */
+    bool is_lasting;            /* it is never repaired */
+    uint8_t round_trip_percent; /* of P, which a slow network adds */
+    uint16_t message;           /* the index of the one of --tell */
 };
 
 struct schedule {

@@ -13,6 +13,7 @@
 #include "bench/faults/schedule_draw.h"
 
 #include "bench/faults/schedule.h"
+#include "bench/faults/waiver.h"
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/require.h"
@@ -44,6 +45,8 @@ enum {
     OUTAGE_LEAST_TENTHS = 100,
     OUTAGE_MOST_TENTHS = 500,
     STABILITY_EVERY = 3,
+    SLOW_RETURNS_EVERY = 7,
+    SLOW_TURNS_EVERY = 13,
     SCATTERED_EVERY = 2, /* of the built-in election */
     SCATTERED_FAULTS = 8,
     RECOVERY_TENTHS = 35,
@@ -134,20 +137,11 @@ static unsigned targets_on_menu(const struct draw_menu *menu, const struct fault
     return 0;
 }
 
-/* Can the program be struck so, and is it meant to survive that? */
-static bool suits_program(const struct fault_form *form, const struct program_profile *profile) {
-    switch (form->family) {
-    case FAMILY_WIPE:
-        return (profile->survives >> SURVIVES_WIPE & 1) != 0;
-    case FAMILY_CLOCK:
-        return (profile->survives >> SURVIVES_CLOCK_STEP & 1) != 0;
-    case FAMILY_DISK:
-        if (form_has(form, TRAIT_DAMAGES))
-            return (profile->survives >> SURVIVES_DISK_FAILURE & 1) != 0;
-        return profile->stores;
-    default:
-        return true;
-    }
+/* Are the nodes meant to survive this? */
+static bool is_survivable(const struct draw_menu *menu, const struct fault_form *form) {
+    if (menu->is_mild && !form_has(form, TRAIT_MILD))
+        return false;
+    return (waiver_faults_of_statements(form->begin) & menu->spared) == 0;
 }
 
 struct draw_menu draw_menu_of_simulation(const struct trace_header *header,
@@ -158,11 +152,11 @@ struct draw_menu draw_menu_of_simulation(const struct trace_header *header,
     menu.is_mild = header->subject->has_known_rules && header->elect.policy == QUORUM_NONE;
     menu.message_count = (uint16_t)message_count;
     menu.election_steps = profile->election_steps;
+    menu.spared = survival_spared(profile->survives) | (profile->stores ? 0 : SURVIVES(SLOW_DISK));
 
     for (int i = 0; i < menu.count; i++) {
         const struct fault_form *form = menu.form[i];
-        if (!suits_program(form, profile) || (menu.is_mild && !form_has(form, TRAIT_MILD)) ||
-            (form->family == FAMILY_TELL && message_count == 0))
+        if (!is_survivable(&menu, form) || (form->family == FAMILY_TELL && message_count == 0))
             menu.targets[i] = 0;
     }
 
@@ -503,7 +497,8 @@ static const struct fault_form *draw_form_for(struct turns *self, enum form_use 
             weights[i] = (use == AS_TURN ? form->turn_weight : form->companion_weight)[self->phase];
     }
 
-    return self->menu->form[draw_weighted(self->rng, weights, self->menu->count, UINT64_MAX)];
+    const int drawn = draw_weighted(self->rng, weights, self->menu->count, UINT64_MAX);
+    return drawn >= 0 ? self->menu->form[drawn] : fault_form_named(self->menu->subject, "nothing");
 }
 
 /* Draws how long a fault lasts.  Mostly its node returns as soon as the next one is set aside, or
@@ -724,16 +719,50 @@ static void add_lasting_cuts(struct turns *self) {
     }
 }
 
+/* ---- a network that is slow throughout ---- */
+
+static void prepend(struct schedule *schedule, struct aimed_fault fault) {
+    REQUIRE(schedule->count < SCHEDULE_CAPACITY);
+    for (int i = schedule->count++; i > 0; i--)
+        schedule->fault[i] = schedule->fault[i - 1];
+    schedule->fault[0] = fault;
+}
+
+static void slow_down(struct schedule *schedule, const struct draw_menu *menu, int percent) {
+    prepend(schedule, (struct aimed_fault){ fault_form_named(menu->subject, "slow-network"),
+                                            .moment = MOMENT_FAILOVER, .is_lasting = true,
+                                            .round_trip_percent = (uint8_t)percent });
+}
+
+/* For L3 (stability), whose judge learns from the loss of the first leader how slow the network may
+ * be.  That is never more than half of a timeout. */
+static struct schedule draw_slow_returns(struct rng *rng, const struct draw_menu *menu) {
+    struct schedule schedule = draw_returns(rng, menu);
+    prepend(&schedule, (struct aimed_fault){ fault_form_named(menu->subject, "kill"), TARGET_LEADER,
+                                             .delay_tenths = TENTHS_PER_P,
+                                             .length_tenths = LONG_LEAST_TENTHS });
+    slow_down(&schedule, menu, draw_between(rng, 5, 50));
+    return schedule;
+}
+
+/* For safety: answers come just before a timeout, or just after it. */
+static struct schedule draw_slow_turns(struct rng *rng, const struct draw_menu *menu) {
+    struct schedule schedule = draw_turns(rng, menu);
+    slow_down(&schedule, menu, draw_between(rng, 25, 110));
+    return schedule;
+}
+
 /* ---- a whole schedule ---- */
 
-/* Leaves only what an election without a quorum survives. */
-static void make_mild(struct schedule *schedule) {
+/* Some faults were chosen by their names, and not from the menu. */
+static void keep_survivable(struct schedule *schedule, const struct draw_menu *menu) {
     uint64_t dropped = 0;
     for (int i = 0; i < schedule->count; i++) {
         struct aimed_fault *fault = &schedule->fault[i];
         REQUIRE(fault->form != NULL);
-        fault->is_lasting = fault->form->family == FAMILY_RESTART;
-        dropped |= (uint64_t)!form_has(fault->form, TRAIT_MILD) << i;
+        if (menu->is_mild)
+            fault->is_lasting = fault->form->family == FAMILY_RESTART;
+        dropped |= (uint64_t)!is_survivable(menu, fault->form) << i;
     }
 
     schedule_drop(schedule, dropped);
@@ -743,8 +772,13 @@ struct schedule schedule_draw(const struct draw_menu *menu, uint64_t seed) {
     struct rng rng;
     struct turns drawn = { .menu = menu, .rng = &rng };
     rng_init(&rng, seed);
+    const bool may_be_slow =
+        !menu->is_sequel && !menu->leaves_faults &&
+        targets_on_menu(menu, fault_form_named(menu->subject, "slow-network")) != 0;
 
-    if (menu->tests_stability && seed % STABILITY_EVERY == 0)
+    if (may_be_slow && menu->tests_stability && seed % SLOW_RETURNS_EVERY == 0)
+        drawn.schedule = draw_slow_returns(&rng, menu);
+    else if (menu->tests_stability && seed % STABILITY_EVERY == 0)
         drawn.schedule = draw_returns(&rng, menu);
     else if (!menu->has_turns || (seed % EPISODES_EVERY == 0 && !menu->leaves_faults))
         drawn.schedule = draw_episodes(&rng, menu, seed);
@@ -752,6 +786,8 @@ struct schedule schedule_draw(const struct draw_menu *menu, uint64_t seed) {
         drawn.schedule = one_in(&drawn, 2) ? draw_scattered(&rng, menu) : draw_comeback(&rng, menu);
     else if (seed % OUTAGES_EVERY == 0 && !menu->leaves_faults)
         drawn.schedule = draw_long_outage(&rng, menu);
+    else if (may_be_slow && seed % SLOW_TURNS_EVERY == 0)
+        drawn.schedule = draw_slow_turns(&rng, menu);
     else
         drawn.schedule = draw_turns(&rng, menu);
 
@@ -760,7 +796,6 @@ struct schedule schedule_draw(const struct draw_menu *menu, uint64_t seed) {
     else if (menu->leaves_faults)
         add_lasting_faults(&drawn);
 
-    if (menu->is_mild)
-        make_mild(&drawn.schedule);
+    keep_survivable(&drawn.schedule, menu);
     return drawn.schedule;
 }

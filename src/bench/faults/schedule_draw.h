@@ -6,6 +6,7 @@
 
 #include "bench/faults/schedule.h"
 #include "core/trace/header.h"
+#include "core/trace/survives.h"
 
 enum { DRAWN_FORMS_MAX = 64 };
 
@@ -23,7 +24,9 @@ struct draw_menu {
     bool has_turns;
     bool tests_stability; /* every third seed leaves the leader and its majority alone */
     bool leaves_faults;   /* a schedule ends with faults that are never repaired */
+    bool is_sequel;       /* the schedule follows another in its run */
     bool is_mild;         /* only TRAIT_MILD is drawn, and no node is revived */
+    unsigned spared;      /* see survival_spared() */
     uint16_t message_count;
     int election_steps; /* as in the profile */
 };
@@ -33,7 +36,7 @@ struct program_profile {
     int64_t failover_us; /* P; an estimate, and above 0 */
     int election_steps;  /* how many instants of an election are MOMENT_REQUEST */
     bool stores, has_memory;
-    unsigned survives; /* a bit for each enum survivable_fault */
+    struct survival survives;
 };
 
 /* Returns the faults that make sense for the nodes of this run.  The caller removes those whose

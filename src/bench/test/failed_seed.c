@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "bench/faults/fault_plan.h"
+#include "bench/faults/waiver.h"
 #include "bench/test/scenarios.h"
 #include "bench/test/simulated.h"
 #include "bench/test/trial.h"
@@ -33,6 +34,7 @@ struct rerun {
     struct campaign_run *run;  /* held; NULL without memory */
     int faults;
     const char *how; /* the words before that number */
+    unsigned needs;  /* the survivable faults among them, if they are shrunk */
 };
 
 /* A `recover` in a scenario is the user's demand, so one that the search has assumed is kept only
@@ -110,6 +112,9 @@ static struct rerun shrink(const struct failed_seed *self, struct process_pool *
     const bool is_cut_short = run_must_stop(&spec);
     struct rerun small = rerun_play(self, &copy->trial);
     small.how = is_cut_short ? "partly shrunk to" : "shrunk to";
+    for (int i = 0; i < small.faults && self->plan->programs != NULL; i++)
+        small.needs |= waiver_faults_of_command(&copy->trial.done.fault[i].command);
+
     free(copy);
     return small;
 }
@@ -166,6 +171,11 @@ static void tell_rerun(const struct failed_seed *self, const struct rerun *rerun
     text_addf(&remark, " on %d nodes", rerun->run->spec.header.elect.nodes);
 
     struct entry *entry = add_entry(self, rerun->run, remark.data);
+    struct text advice = text_local(RUN_LINE_BYTES);
+    waiver_advise(rerun->needs, &advice);
+    if (entry != NULL)
+        results_add_lines(&self->reporter->results, &entry->advice, advice.data);
+
     reporter_take(self->reporter, entry, rerun->run);
     if (entry != NULL)
         entry->scenario = NULL;

@@ -8,6 +8,7 @@
 
 #include "bench/faults/fault_plan.h"
 #include "bench/faults/sometimes.h"
+#include "bench/faults/waiver.h"
 #include "bench/test/failed_seed.h"
 #include "bench/test/profile.h"
 #include "bench/test/search.h"
@@ -149,6 +150,10 @@ static void rewind_series(struct random_search *self, struct seed_series *out) {
     out->due = 0;
     out->is_over = request->lasting == (out->options.leaves_faults ? LASTING_NO : LASTING_ONLY);
 
+    const unsigned may_last = SURVIVES(PARTITION) | SURVIVES(RESTART);
+    if (out->options.leaves_faults && (out->options.profile.survives.waived & may_last) == may_last)
+        out->is_over = true;
+
     out->campaign = (struct campaign){
         .context = out,
         .count =
@@ -282,35 +287,22 @@ static void measure_profile(struct random_search *self, struct plan_options *opt
     campaign_run_release(run);
 }
 
-/* Notes the faults that the program has not said it survives. */
-static void note_unsurvived(struct results *results, unsigned survives) {
-#define X(symbol, word, what) { word, what },
-    static const struct {
-        const char *word, *what;
-    } faults[SURVIVES_COUNT] = { SURVIVABLE_FAULTS(X) };
-#undef X
+/* Notes the faults that would have to be claimed, and of which the program has said nothing. */
+static void note_unclaimed(struct results *results, struct survival survives) {
+    const unsigned faults = survival_spared(survives) & ~(unsigned)survives.waived;
+    struct text note = text_local(RUN_LINE_BYTES);
+    if (faults == 0)
+        return;
 
-    const int count = SURVIVES_COUNT - __builtin_popcount(survives);
-    struct text note = text_local(RUN_LINE_BYTES), words = text_local(RUN_LINE_BYTES);
-    for (int i = 0, told = 0; i < SURVIVES_COUNT; i++) {
-        if ((survives >> i & 1) != 0)
-            continue;
-
-        text_addf(&words, "%s\"%s\"", told > 0 ? "," : "", faults[i].word);
-        text_add_separator(&note, told++, count, " and ");
-        text_add(&note, faults[i].what);
-    }
-
-    if (count > 0)
-        text_addf(&note,
-                  ": if the program is meant to survive that, add \"survives\":[%s] to `init_ok`",
-                  words.data);
+    waiver_add_faults(faults, &note);
+    text_add(&note, ": if the program is meant to survive that, add ");
+    waiver_add_member(faults, "", &note);
+    text_add(&note, " to `init_ok`");
     results_add_lines(results, &results->notes, note.data);
 }
 
 static void prepare_programs(struct random_search *self, struct plan_options *options) {
     const struct test_request *request = self->request;
-    struct results *results = &self->reporter->results;
     self->programs = request->settings->programs;
     self->programs.is_recover_assumed = self->programs.recover_us == 0;
     self->programs.recover_us = simulated_recover_us(request);
@@ -320,11 +312,11 @@ static void prepare_programs(struct random_search *self, struct plan_options *op
     options->timers.hop_us = request->spec.header.elect.timers.hop_us;
 
     measure_profile(self, options);
-    self->gives_no_memory = !options->profile.has_memory;
-    self->pool = pool_open();
-    self->reuses = self->pool != NULL;
-    results->lacks_memory |= self->pool == NULL;
+    self->reporter->results.total[TOTAL_WAIVED] = options->profile.survives.waived;
+}
 
+static void note_gaps(const struct test_request *request, const struct plan_options *options,
+                      struct results *results) {
     if (request->lasting == LASTING_NO)
         results_add_lines(results, &results->notes,
                           "cuts and crashes that are never repaired: if a leader is due even then, "
@@ -333,7 +325,7 @@ static void prepare_programs(struct random_search *self, struct plan_options *op
         results_add_lines(results, &results->notes,
                           text_temp("a leader sooner than %s after the last fault: give --recover",
                                     words_duration(TEST_RECOVER_US).data));
-    note_unsurvived(results, options->profile.survives);
+    note_unclaimed(results, options->profile.survives);
 }
 
 /* ---- the search ---- */
@@ -362,14 +354,26 @@ static void prepare_totals(const struct random_search *self, const struct plan_o
     }
 }
 
+void random_search_only_profile(struct random_search *self) {
+    struct plan_options options = options_of(self->request);
+    if (self->request->spec.header.subject->runs_command)
+        prepare_programs(self, &options);
+}
+
 void random_search_begin(struct random_search *self) {
     const struct test_request *request = self->request;
     struct plan_options options = options_of(request);
 
     /* Only the first seed starts each program twice, to test that it is deterministic. */
     programs_first_seed(first_seed(request));
-    if (request->spec.header.subject->runs_command)
+    if (request->spec.header.subject->runs_command) {
         prepare_programs(self, &options);
+        note_gaps(request, &options, &self->reporter->results);
+        self->gives_no_memory = !options.profile.has_memory;
+        self->pool = pool_open();
+        self->reuses = self->pool != NULL;
+        self->reporter->results.lacks_memory |= self->pool == NULL;
+    }
 
     prepare_totals(self, &options);
     self->passing.options = self->lasting.options = options;

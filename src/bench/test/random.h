@@ -36,6 +36,9 @@ struct random_search {
 /* Gets to know the nodes, and plays the first few seeds. */
 void random_search_begin(struct random_search *self);
 
+/* In place of the search: gets to know the nodes, so that the results have what they waive. */
+void random_search_only_profile(struct random_search *self);
+
 /* Plays a round of further runs, longer than the last.  Returns false if no seed is left. */
 bool random_search_play(struct random_search *self);
 

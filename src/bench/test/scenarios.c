@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "bench/faults/waiver.h"
 #include "bench/test/search.h"
 #include "bench/test/simulated.h"
 #include "campaign/campaign.h"
@@ -18,6 +19,7 @@
 #include "core/scenario/setting.h"
 #include "core/scenario/statement.h"
 #include "core/trace/header.h"
+#include "core/trace/survives.h"
 #include "runtime/session/setup.h"
 
 static const char *const names[TEST_SCENARIO_COUNT] = {
@@ -41,6 +43,25 @@ static void relax(struct scenario_line *line, int64_t limit_us) {
     } else if (condition->has_within) {
         condition->span.amount = time_max(condition->span.amount, limit_us);
     }
+}
+
+/* Takes waived faults out.  Returns false if none is left, or if an expectation may rest on one. */
+static bool spare(struct scenario *scenario, unsigned waived) {
+    const unsigned by_chance = SURVIVES(LOSS) | SURVIVES(DUPLICATE) | SURVIVES(REORDER);
+    unsigned all = 0;
+
+    for (int i = 0; i < scenario->count; i++) {
+        struct statement *statement = &scenario->line[i].statement;
+        if (statement->kind != STATEMENT_COMMAND && statement->kind != STATEMENT_ASK)
+            continue;
+
+        const unsigned faults = waiver_faults_of_command(&statement->command);
+        all |= faults;
+        if ((faults & waived) != 0)
+            *statement = (struct statement){ .kind = STATEMENT_SAY };
+    }
+
+    return (all & ~waived) != 0 && (all & waived & ~by_chance) == 0;
 }
 
 /* Returns why the scenario does not suit the test, or else NULL and its header. */
@@ -95,6 +116,8 @@ static enum campaign_next next(struct campaign *campaign, struct campaign_run *r
     run->spec = (struct run_spec){ self->request->spec.header, self->scenario, .source = name,
                                    .wants_account = true };
     self->why_skipped = fit(self->request, self->scenario, &run->spec.header);
+    if (!spare(self->scenario, (unsigned)results->total[TOTAL_WAIVED]))
+        self->why_skipped = "a waived fault is needed";
     run->is_recorded = run->spec.header.subject->runs_command;
     return NEXT_RUN;
 }

@@ -259,6 +259,7 @@ static void take(struct campaign *campaign, struct campaign_run *run) {
         check->stats.states > self->progress->states)
         update_entry(self, run);
 
+    results->total[TOTAL_WAIVED] |= check->program.waived;
     if (can_explore(check) && check->stats.states + check->program.runs > 0)
         results_add_checked(results, &check->unjudged);
     if (check->outcome == CHECK_HOLDS && is_alone(self->request))

@@ -75,6 +75,8 @@ static bool try_model(struct tester *self) {
 static void take_turns(struct tester *self) {
     if (is_chosen(self, SEARCH_RANDOM))
         random_search_begin(&self->random);
+    else if (is_chosen(self, SEARCH_SCENARIOS))
+        random_search_only_profile(&self->random);
 
     try_scenarios(self, 1);
     (void)try_seeds(self);

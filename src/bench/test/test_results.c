@@ -3,6 +3,7 @@
 #include "bench/test/test_results.h"
 
 #include "bench/faults/sometimes.h"
+#include "bench/faults/waiver.h"
 #include "bench/test/failed_seed.h"
 #include "bench/test/scenarios.h"
 #include "bench/test/search.h"
@@ -15,6 +16,7 @@
 #include "core/judge/verdict.h"
 #include "core/trace/property.h"
 #include "core/trace/summary.h"
+#include "core/trace/survives.h"
 #include "report/document.h"
 #include "report/repeat.h"
 #include "report/sections.h"
@@ -160,8 +162,19 @@ static bool lacks_required(const struct results *results, struct text *reason) {
     return true;
 }
 
+static bool waives_too_much(const struct results *results, struct text *reason) {
+    const unsigned deposing = SURVIVES(PARTITION) | SURVIVES(PAUSE) | SURVIVES(RESTART);
+    if ((results->total[TOTAL_WAIVED] & deposing) != deposing)
+        return false;
+
+    text_add(reason, "the program waives ");
+    waiver_add_faults(deposing, reason);
+    text_add(reason, ", so no leader had to be replaced");
+    return true;
+}
+
 static bool is_open(const struct results *results, struct text *reason) {
-    return has_too_few_runs(results, reason) ||
+    return waives_too_much(results, reason) || has_too_few_runs(results, reason) ||
            search_clusters_conclude(results, reason) != EXIT_HOLDS ||
            cannot_see_two_leaders(results, reason) || lacks_required(results, reason);
 }
@@ -227,6 +240,14 @@ static void describe_skipped(const struct results *results, struct text *lines) 
     describe_gaps(names, why, count, lines);
 }
 
+static void describe_waived(const struct results *results, struct text *lines) {
+    if (results->total[TOTAL_WAIVED] == 0)
+        return;
+
+    waiver_add_faults((unsigned)results->total[TOTAL_WAIVED], lines);
+    text_add(lines, ": waived in the program's `init_ok`\n");
+}
+
 /* ---- the document ---- */
 
 static void add_list(struct document *out, const char *heading, const char *lines) {
@@ -250,6 +271,7 @@ static void add_coverage(const struct results *results, enum audience audience,
     add_list(out, "Covered", covered.data);
 
     struct text gaps = text_local(2 * WORDS_BYTES);
+    describe_waived(results, &gaps);
     describe_unchecked(results, &gaps);
     describe_skipped(results, &gaps);
     text_add(&gaps, results->notes);

@@ -16,6 +16,9 @@
  * From then on only a fault ends a node's backing, not what its program does.  The other nodes are
  * too few to win a pre-vote, whatever happens to them.
  *
+ * A constant delay is no fault if the timers that the run has shown leave room for it.  A change of
+ * the delay is one, since it leaves a gap between two heartbeats.
+ *
  * A node that only votes need not know who leads: it backs a leader that reaches it.  Where only
  * such nodes vote, a rival may decide by its own clock that the lease is over, so all clocks count.
  */
@@ -26,6 +29,7 @@
 #include "core/base/time.h"
 #include "core/election/elect.h"
 #include "core/judge/monitor.h"
+#include "core/judge/seen_timers.h"
 #include "core/judge/unjudged.h"
 #include "core/judge/violations.h"
 #include "core/trace/command.h"
@@ -58,6 +62,14 @@ static bool is_polled(const struct monitor *monitor) {
 
 static int64_t round_trip_us(const struct monitor *monitor) {
     return ROUND_TRIP_HOPS * monitor->state.elect.timers.hop_us;
+}
+
+/* Returns what `delay` adds to a round trip between this node and the leader. */
+static int64_t delay_to_leader_us(const struct monitor *monitor, uint8_t at) {
+    const uint8_t leader = monitor->stability.leader;
+    if (leader == NODE_NONE || at == leader)
+        return 0;
+    return monitor->state.delay_us[leader][at] + monitor->state.delay_us[at][leader];
 }
 
 /* ---- faults ---- */
@@ -114,6 +126,16 @@ static bool is_healthy(const struct monitor *monitor, uint8_t at) {
            !set_has(self->mute, at) && keeps_time(state, at);
 }
 
+static struct node_set healthy_nodes(const struct monitor *monitor) {
+    struct node_set healthy = SET_EMPTY;
+    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+        if (is_healthy(monitor, i))
+            healthy = set_with(healthy, i);
+    }
+
+    return healthy;
+}
+
 /* Is a fault at work in this node, or on its link with the leader? */
 static bool has_fault(const struct monitor *monitor, uint8_t at) {
     const struct state *state = &monitor->state;
@@ -124,8 +146,13 @@ static bool has_fault(const struct monitor *monitor, uint8_t at) {
     if (leader == NODE_NONE || at == leader)
         return false;
 
+    const int64_t delay_us = delay_to_leader_us(monitor, at);
+    if (delay_us > 0 &&
+        !seen_timers_allow(&monitor->stability.timers, delay_us + 2 * state->elect.timers.hop_us))
+        return true;
+
     return set_has(state->obstructed, at) || set_has(state->obstructed, leader) ||
-           !(state_is_prompt(state, leader, at) && state_is_prompt(state, at, leader));
+           !(state_is_reliable(state, leader, at) && state_is_reliable(state, at, leader));
 }
 
 /* Disturbs each node in which a fault is at work, or was until this event. */
@@ -137,8 +164,12 @@ static void note_faults(struct monitor *monitor) {
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
         if (has_fault(monitor, i))
             self->faulty = set_with(self->faulty, i);
-        if (set_has(set_or(before, self->faulty), i))
+
+        const int64_t delay_us = delay_to_leader_us(monitor, i);
+        if (set_has(set_or(before, self->faulty), i) || delay_us != self->node[i].delay_us)
             disturb(monitor, i);
+        self->node[i].delay_us = delay_us;
+
         if (!keeps_time(&monitor->state, i) && self->leader != NODE_NONE &&
             !set_has(self->voters, self->leader))
             disturb_all(monitor);
@@ -148,6 +179,8 @@ static void note_faults(struct monitor *monitor) {
 static void on_command(struct monitor *monitor, const struct command *command) {
     struct judge_stability *self = &monitor->stability;
     const bool asks_leader = self->leader == NODE_NONE || set_has(command->who, self->leader);
+    if (command_disturbs(command))
+        self->commanded_us = monitor->state.now_us;
 
     if (command->kind == COMMAND_DISK) {
         const bool is_bad = command->fails || command->hangs || command->delay_us > 0;
@@ -186,8 +219,10 @@ static void on_send(struct monitor *monitor, const struct event *event) {
         return;
 
     receiver->gets_heartbeats = true;
+    const int64_t apart_us =
+        round_trip_us(monitor) + monitor->state.delay_us[event->to][event->from];
     const bool is_next =
-        receiver->heartbeats == 0 || event->t_us >= receiver->heartbeat_us + round_trip_us(monitor);
+        receiver->heartbeats == 0 || event->t_us >= receiver->heartbeat_us + apart_us;
     if (receiver->heartbeat_id == 0 && is_next) {
         receiver->heartbeat_id = event->id;
         receiver->heartbeat_us = event->t_us;
@@ -211,7 +246,8 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
     if (event->to == self->leader)
         self->prompter = event->from;
     if (is_doubtful) {
-        self->doubted_us = event->t_us;
+        self->doubted_us =
+            time_max(self->doubted_us, event->t_us + round_trip_us(monitor) + receiver->delay_us);
         receiver->may_hold_votes |= !receiver->is_settled;
     }
 
@@ -257,7 +293,7 @@ static bool follows_leader(const struct monitor *monitor, uint8_t at) {
 /* Has a follower been without a fault for long enough? */
 static bool has_settled(const struct monitor *monitor, const struct watched_node *node) {
     const struct state *state = &monitor->state;
-    if (node->gets_heartbeats)
+    if (node->gets_heartbeats || node->delay_us > 0)
         return node->heartbeats >= SETTLING_HEARTBEATS;
 
     /* For polled nodes, vote_timeout_us is the time that a failover may take. */
@@ -307,8 +343,7 @@ static bool is_in_doubt(const struct monitor *monitor, struct node_set settled) 
             return true;
     }
 
-    return self->doubted_us != TIME_PAST &&
-           state->now_us < self->doubted_us + round_trip_us(monitor);
+    return state->now_us < self->doubted_us;
 }
 
 /* Makes the settled nodes backers, if they are a majority and nothing is in doubt. */
@@ -334,6 +369,44 @@ static void add_backers(struct monitor *monitor) {
 
     self->backers = set_or(self->backers, settled);
     self->was_judged = true;
+}
+
+/* Call when the leader steps down on its own timer.  No late vote is to blame for that.  So if no
+ * fault has begun or ended in its term, its voters back it although they have not settled. */
+static void back_by_voters(struct monitor *monitor) {
+    struct judge_stability *self = &monitor->stability;
+    const struct state *state = &monitor->state;
+    const struct watched_node *leader = &self->node[self->leader];
+    if (self->is_excused || leader->term == TERM_NONE || leader->term_us <= self->commanded_us)
+        return;
+
+    struct node_set voters = SET_EMPTY;
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        const bool is_in_term =
+            state->node[i].role == ROLE_FOLLOWER && state->node[i].term == leader->term;
+        if ((is_in_term || i == self->leader) && !has_fault(monitor, i))
+            voters = set_with(voters, i);
+    }
+
+    if (set_has(set_and(voters, state_participants(state)), self->leader) &&
+        state_is_majority(state, voters)) {
+        self->backers = voters;
+        self->backed_us = leader->term_us;
+        self->was_judged = true;
+    }
+}
+
+static void note_term(struct monitor *monitor, const struct event *event) {
+    struct judge_stability *self = &monitor->stability;
+    struct watched_node *node = &self->node[event->node];
+
+    if (event->term != node->term) {
+        node->term = event->term;
+        node->term_us = event->t_us;
+    } else if (event->node == self->leader && event->role != ROLE_LEADER &&
+               self->timers.node[event->node].is_woken && set_is_empty(self->backers)) {
+        back_by_voters(monitor);
+    }
 }
 
 /* A node that was down when the backing began may have stored a later term that it had rightly
@@ -399,10 +472,27 @@ static bool describe_loss(const struct monitor *monitor, struct text *out) {
     return false;
 }
 
+/* A lease may be much shorter than an election timeout.  If it runs out, any delay may be to blame.
+ */
+static void excuse_late_renewal(struct monitor *monitor) {
+    struct judge_stability *self = &monitor->stability;
+    if (self->lease_us > monitor->state.now_us + round_trip_us(monitor))
+        return;
+
+    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+        if (self->node[i].delay_us > 0)
+            disturb(monitor, i);
+    }
+}
+
 static void judge_leader(struct monitor *monitor) {
     struct judge_stability *self = &monitor->stability;
     struct text loss = text_local(60);
     if (!describe_loss(monitor, &loss))
+        return;
+
+    excuse_late_renewal(monitor);
+    if (set_is_empty(self->backers))
         return;
 
     /* While the leader still claims its place, the sentence begins with another node. */
@@ -433,6 +523,7 @@ static void note_event(struct monitor *monitor, const struct event *event) {
         on_command(monitor, &event->command);
     } else if (event->kind == EVENT_ROLE) {
         on_role(monitor, event);
+        note_term(monitor, event);
     } else if (event->kind == EVENT_START) {
         on_start(monitor, event);
     } else if (event->kind == EVENT_CLOCK) {
@@ -457,6 +548,8 @@ void judge_stability_event(struct monitor *monitor, const struct event *event) {
         return;
 
     note_event(monitor, event);
+    if (!is_polled(monitor))
+        seen_timers_event(&self->timers, &monitor->state, healthy_nodes(monitor), event);
     if (event->kind == EVENT_READY)
         on_ready(monitor);
     if (!state_is_ready(&monitor->state))
@@ -468,6 +561,9 @@ void judge_stability_event(struct monitor *monitor, const struct event *event) {
     if (set_is_empty(self->backers))
         watch_leader(monitor);
     add_backers(monitor);
+
+    if (self->leader != NODE_NONE && state_leads(&monitor->state, self->leader, event->t_us))
+        self->lease_us = monitor->state.node[self->leader].lease_us;
 }
 
 enum unjudged_reason judge_stability_unjudged(const struct monitor *monitor) {

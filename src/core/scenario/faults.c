@@ -136,6 +136,8 @@ static const struct fault_form common[] = {
       .meaning = "its clock runs 2% too fast", .offer = "drift {target} 20000" },
     { "tell", "tell {target} {message}", "", .family = FAMILY_TELL, .traits = TRAIT_PROGRAMS,
       .companion_weight = { 15, 70 } },
+    { "slow-network", "delay {latency}", "delay 0ms", .family = FAMILY_LATENCY,
+      .traits = TRAIT_PROGRAMS | TRAIT_UNAIMED },
 };
 
 const struct fault_form *fault_form_at(const struct subject *subject, int nth) {
@@ -172,9 +174,11 @@ static const char *word_at(const struct form_words *self, const char *at) {
     const struct {
         const char *name, *value;
     } words[] = {
-        { "{target}", self->target }, { "{leader}", self->leader },   { "{from}", self->from },
-        { "{to}", self->to },         { "{step}", self->step },       { "{drift}", self->drift },
-        { "{slack}", self->slack },   { "{message}", self->message },
+        { "{target}", self->target },   { "{leader}", self->leader },
+        { "{from}", self->from },       { "{to}", self->to },
+        { "{step}", self->step },       { "{drift}", self->drift },
+        { "{slack}", self->slack },     { "{message}", self->message },
+        { "{latency}", self->latency },
     };
 
     for (size_t i = 0; i < COUNT_OF(words); i++) {

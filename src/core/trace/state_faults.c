@@ -30,8 +30,8 @@ static bool names_link(const struct command *command, uint8_t from, uint8_t to) 
     return command->from == NODE_NONE || (command->from == from && command->to == to);
 }
 
-bool state_is_prompt(const struct state *self, uint8_t from, uint8_t to) {
-    return state_reaches(self, from, to) && self->delay_us[from][to] == 0 &&
+bool state_is_reliable(const struct state *self, uint8_t from, uint8_t to) {
+    return state_reaches(self, from, to) &&
            self->other_faults[fault_index(COMMAND_LOSS)][from][to] == 0 &&
            self->other_faults[fault_index(COMMAND_REORDER)][from][to] == 0;
 }

@@ -20,6 +20,7 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
+#include "core/trace/survives.h"
 #include "runtime/program/answer.h"
 #include "runtime/program/contrast.h"
 #include "runtime/program/first_answer.h"
@@ -449,7 +450,7 @@ enum err lockstep_open(const struct trace_header *header, const char *command,
     return err;
 }
 
-unsigned lockstep_survives(const struct sim *sim) {
+struct survival lockstep_survives(const struct sim *sim) {
     return ((const struct host *)sim)->survives;
 }
 

@@ -333,33 +333,43 @@ static void parse_state(const struct trace_header *header, struct parsed_line *o
     }
 }
 
+/* Adds an item of `survives` to its set.  Returns false if it is no known word. */
+static bool take_survived(const char *item, struct survival *out) {
+    for (int i = 0; i < SURVIVES_COUNT && json_type_of(item) == JSON_STRING; i++) {
+        const char *word = survivable_info[i].word;
+        if (json_string_is(item, word))
+            out->claimed |= 1u << i;
+        else if (json_string_is(item, short_format(SURVIVES_NO "%s", word).data))
+            out->waived |= 1u << i;
+        else
+            continue;
+        return true;
+    }
+
+    return false;
+}
+
 /* Reads the list `survives` of an `init_ok`, if it has one.  A mistake is described in `wrong`. */
 static void parse_survives(struct parsed_line *out, struct text *wrong) {
-#define X(symbol, word, ...) word,
-    static const char *const words[SURVIVES_COUNT] = { SURVIVABLE_FAULTS(X) };
-#undef X
     const char *list = json_find(out->body, "survives");
     if (list == NULL || json_type_of(list) == JSON_NULL)
         return;
 
     bool is_valid = json_type_of(list) == JSON_LIST;
-    struct json_member item;
-    for (const char *at = list; is_valid && json_next(&at, &item);) {
-        int fault = json_type_of(item.value) == JSON_STRING ? 0 : SURVIVES_COUNT;
-        while (fault < SURVIVES_COUNT && !json_string_is(item.value, words[fault]))
-            fault++;
+    struct json_member item = { .value = list };
+    for (const char *at = list; is_valid && json_next(&at, &item);)
+        is_valid = take_survived(item.value, &out->survives);
 
-        is_valid = fault < SURVIVES_COUNT;
-        out->survives |= (unsigned)is_valid << fault;
+    const unsigned both = out->survives.claimed & out->survives.waived;
+    if (!is_valid) {
+        text_addf(wrong, "\"survives\" has %s; expected a list of [" SURVIVES_NO "]",
+                  excerpt(item.value, json_length(item.value)).at);
+        for (int i = 0; i < SURVIVES_COUNT; i++)
+            text_addf(wrong, "%s%s", i > 0 ? "|" : "", survivable_info[i].word);
+    } else if (both != 0) {
+        const char *word = survivable_info[__builtin_ctz(both)].word;
+        text_addf(wrong, "\"survives\" has both \"%s\" and \"" SURVIVES_NO "%s\"", word, word);
     }
-
-    if (is_valid)
-        return;
-
-    text_addf(wrong, "\"survives\" of \"init_ok\" is %s; expected a list with any of ",
-              excerpt(list, json_length(list)).at);
-    for (int i = 0; i < SURVIVES_COUNT; i++)
-        text_addf(wrong, "%s\"%s\"", i > 0 ? ", " : "", words[i]);
 }
 
 /* Parses a message to ringleader itself, whose type and body are in *out already, and sets

@@ -1,0 +1,85 @@
+/* Faults are told by their statements, so a new form or scenario needs no word of its own. */
+#include "bench/faults/waiver.h"
+
+#include <string.h>
+
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/trace/command.h"
+#include "core/trace/survives.h"
+
+static const struct {
+    const char *begins, *has;
+    unsigned faults;
+} meanings[] = {
+    { "wipe", "", SURVIVES(WIPE) },
+    { "clock", "", SURVIVES(CLOCK_STEP) },
+    { "disk", " fails", SURVIVES(DISK_FAILURE) },
+    { "disk", " full", SURVIVES(DISK_FAILURE) },
+    { "disk", " slow", SURVIVES(SLOW_DISK) },
+    { "disk", " hangs", SURVIVES(SLOW_DISK) | SURVIVES(PAUSE) },
+    { "duplicate", "", SURVIVES(DUPLICATE) },
+    { "reorder", "", SURVIVES(REORDER) },
+    { "loss", "", SURVIVES(LOSS) },
+    { "delay", "", SURVIVES(DELAY) },
+    { "hold", "", SURVIVES(DELAY) | SURVIVES(PARTITION) },
+    { "partition", "", SURVIVES(PARTITION) },
+    { "isolate", "", SURVIVES(PARTITION) },
+    { "cut", "", SURVIVES(PARTITION) },
+    { "pause", "", SURVIVES(PAUSE) },
+    { "kill", "", SURVIVES(RESTART) },
+    { "crash", "", SURVIVES(RESTART) },
+    { "drift", "", SURVIVES(DRIFT) },
+};
+
+unsigned waiver_faults_of_statements(const char *statements) {
+    unsigned faults = 0;
+    for (const char *at = statements, *end = at + strlen(at); at < end;) {
+        size_t length;
+        const char *line = text_next_line(&at, end, &length);
+
+        for (size_t i = 0; i < COUNT_OF(meanings); i++) {
+            if (text_starts(line, meanings[i].begins) && strstr(line, meanings[i].has) != NULL)
+                faults |= meanings[i].faults;
+        }
+    }
+
+    return faults;
+}
+
+unsigned waiver_faults_of_command(const struct command *command) {
+    struct text statement = text_local(NOTE_BYTES);
+    command_print(command, &statement);
+    return waiver_faults_of_statements(statement.data);
+}
+
+void waiver_add_faults(unsigned faults, struct text *out) {
+    for (int i = 0, told = 0; i < SURVIVES_COUNT; i++) {
+        if ((faults >> i & 1) == 0)
+            continue;
+
+        text_add_separator(out, told++, __builtin_popcount(faults), " and ");
+        text_add(out, survivable_info[i].what);
+    }
+}
+
+void waiver_add_member(unsigned faults, const char *prefix, struct text *out) {
+    text_add(out, "\"survives\":[");
+    for (int i = 0, told = 0; i < SURVIVES_COUNT; i++) {
+        if ((faults >> i & 1) != 0)
+            text_addf(out, "%s\"%s%s\"", told++ > 0 ? "," : "", prefix, survivable_info[i].word);
+    }
+    text_add_char(out, ']');
+}
+
+void waiver_advise(unsigned faults, struct text *out) {
+    faults &= SURVIVES(DUPLICATE) | SURVIVES(REORDER);
+    if (faults == 0)
+        return;
+
+    text_add(out, "If the program's links rule out ");
+    waiver_add_faults(faults, out);
+    text_add(out, ", as TCP does, add ");
+    waiver_add_member(faults, SURVIVES_NO, out);
+    text_add(out, " to `init_ok`.\n");
+}
