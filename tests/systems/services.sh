@@ -35,26 +35,31 @@ npm_version() {
     node -p "JSON.parse(fs.readFileSync('$built/node_modules/$1/package.json')).version"
 }
 
-node_service() {
-    local package=@sesamecare-oss/redlock
+node_service() { # FILE PACKAGE@VERSION...
     command -v npm > /dev/null || return $MISSING
-    [ -d "$built/node_modules/$package" ] || npm install --loglevel=error --prefix "$built" $package ioredis || return 1
-    library="$package $(npm_version $package), ioredis $(npm_version ioredis)" service=(node "$built/redlock.js")
-    cp assets/services/redlock.js "$built"
+    local package
+    library= service=(node "$built/$1")
+    for package in "${@:2}"; do
+        [ -d "$built/node_modules/${package%@*}" ] || npm install --loglevel=error --prefix "$built" "$package" || return 1
+        library+="${library:+, }${package%@*} $(npm_version "${package%@*}")"
+    done
+    cp "assets/services/$1" "$built"
 }
 
 prepare_service() {
     local examples=assets/services locks=tests/systems/locks.py conda=~/.local/share/ringleader
     mkdir -p "$built"
     case $1 in
-    worker | worker-mended) python_service redis "$examples/$1.py" ;;
+    worker | worker-mended | cron-set-nx) python_service redis "$examples/$1.py" ;;
     redis-py) python_service redis $examples/redis-py-lock.py && library=redis-py${library#redis} ;;
     kazoo) python_service kazoo $examples/kazoo-election.py ;;
     psycopg2) python_service psycopg2 $examples/psycopg2-advisory-lock.py ;;
     kubernetes) python_service kubernetes $examples/kubernetes-election.py ;;
     etcd-go) go_service ;;
     curator) java_service ;;
-    redlock) node_service ;;
+    redlock) node_service redlock.js @sesamecare-oss/redlock@latest ioredis@latest ;;
+    graphile) node_service graphile-cron.js graphile-worker@0.16.6 ;;
+    apscheduler) python_service APScheduler $examples/apscheduler-shared-store.py ;;
     postgres) python_service psycopg2 $locks "$1" ;;
     mariadb) python_service PyMySQL $locks "$1" ;;
     memcached) python_service pymemcache $locks "$1" ;;
