@@ -12,7 +12,14 @@
 
 #define UNENDED_RANK (INT64_MAX / 2)
 
-enum { APP_COLUMN = SUMMARY_NUMBERS, FIGURE_COLUMN, TABLE_COLUMNS, ROW_BYTES = 2000 };
+enum {
+    APP_COLUMN = SUMMARY_NUMBERS,
+    REPEATED_COLUMN,
+    SKIPPED_COLUMN,
+    FIGURE_COLUMN,
+    TABLE_COLUMNS,
+    ROW_BYTES = 2000
+};
 
 /* ---- groups ---- */
 
@@ -72,7 +79,7 @@ struct table_maker {
     bool has_dash, has_none, has_not_come, has_unended, has_busy, has_medians, has_gaps;
 };
 
-/* These two tell where the values of any column but FIGURE_COLUMN are. */
+/* These two tell where the values of the columns up to APP_COLUMN are. */
 static struct summary summary_in(const struct table_maker *self, const struct entry *entry,
                                  int column) {
     const struct summary *summary = self->is_of_store ? &entry->store : &entry->summary;
@@ -86,6 +93,11 @@ static enum summary_number number_in(int column) {
 static int64_t rank_in(const struct table_maker *self, const struct entry *entry, int column) {
     if (!entry->is_measured || (self->is_of_store && !entry->has_store))
         return SUMMARY_UNMEASURED;
+    if (column == REPEATED_COLUMN || column == SKIPPED_COLUMN) {
+        const struct job_summary jobs = summary_in(self, entry, column).jobs;
+        const int64_t count = column == REPEATED_COLUMN ? jobs.repeated : jobs.skipped;
+        return jobs.applies ? count : SUMMARY_UNMEASURED;
+    }
     if (column != FIGURE_COLUMN) {
         const struct summary summary = summary_in(self, entry, column);
         return rank_of(&summary, number_in(column));
@@ -120,6 +132,8 @@ static struct short_text make_cell(struct table_maker *self, int column, size_t 
                                    size_t count) {
     if (column == FIGURE_COLUMN)
         return self->style->figure_cell(self->ranked[index].rank);
+    if (column > APP_COLUMN)
+        return short_count((uint64_t)self->ranked[index].rank);
 
     const enum summary_number number = number_in(column);
     struct summary summary = summary_in(self, self->ranked[index].entry, column);
@@ -140,6 +154,21 @@ static struct short_text make_cell(struct table_maker *self, int column, size_t 
 
 /* ---- the table ---- */
 
+static const char *heading_of(const struct table_maker *self, int column) {
+    switch (column) {
+    case APP_COLUMN:
+        return SUMMARY_APP_NAME;
+    case REPEATED_COLUMN:
+        return "repeated jobs";
+    case SKIPPED_COLUMN:
+        return "skipped jobs";
+    case FIGURE_COLUMN:
+        return self->style->figure_heading;
+    default:
+        return summary_info[column].name;
+    }
+}
+
 static void add_head(struct table_maker *self, const struct results *results,
                      struct document *document) {
     struct text head = text_local(ROW_BYTES);
@@ -151,10 +180,7 @@ static void add_head(struct table_maker *self, const struct results *results,
             self->has_column[column] |=
                 rank_in(self, results->entry[i], column) != SUMMARY_UNMEASURED;
         if (self->has_column[column])
-            text_addf(&head, "\t>%s",
-                      column == FIGURE_COLUMN ? self->style->figure_heading
-                      : column == APP_COLUMN  ? SUMMARY_APP_NAME
-                                              : summary_info[column].name);
+            text_addf(&head, "\t>%s", heading_of(self, column));
     }
 
     if (!self->is_of_store)
@@ -213,8 +239,10 @@ static void add_legend(const struct table_maker *self, struct document *document
 static void add_table(struct table_maker *self, const struct results *results,
                       struct document *document) {
     add_head(self, results, document);
-    for (struct entry_group group = { 0 }; table_next_group(results, &group);)
-        add_rows(self, &group, document);
+    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+        if (!self->is_of_store || group.shown->is_measured || !group.shown->is_skipped)
+            add_rows(self, &group, document);
+    }
 }
 
 void table_add(struct document *document, const struct results *results,

@@ -10,6 +10,7 @@
  * seconds.  `succeeds` is like `works`, but counts from the last step.  The other verbs are `waits`
  * for the store, `exits`, `ends` for a line of --ends, and for the store `starts` and `leads`.
  * A copy that `counts` has the fencing token 1 in its lines.
+ * With `every`, a copy that works finishes one job in each period, and none while it `skips`.
  * A node that is shut down stops at once, unless it `lingers`.
  * Without a node, a word sets an option or what earlier rows have shown: `for 8`, `lease 5`. */
 #include <stdio.h>
@@ -47,6 +48,7 @@ static uint8_t copies = 3;
 static struct trace_header header;
 static const struct entry *entry;
 static int64_t now_us;
+static const char *after_job; /* statements that wait for one */
 static bool is_busy, touches_nothing, loses_writes;
 
 static int fact_count;
@@ -119,6 +121,8 @@ static void print_line(uint8_t node, enum system_event_kind kind, enum work_kind
     system_event(&event)->work_kind = (uint8_t)work_kind;
     text_copy(event.own_text, sizeof event.own_text,
               kind == SYSTEM_EVENT_EXIT ? "READONLY" : "job");
+    if (header_is_scheduled(&header))
+        text_format(work_line(&event)->job, WORK_JOB_BYTES, "%d", (int)(now_us / TICK_US));
     if (fact_now(node, "counts") != NULL) {
         system_state(&monitor.state)->work.groups.has_token = true;
         text_copy(work_line(&event)->token, EVENT_WORD_BYTES, "1");
@@ -127,12 +131,18 @@ static void print_line(uint8_t node, enum system_event_kind kind, enum work_kind
     put(event);
 }
 
+static bool is_job_due(void) {
+    const int64_t every_us = row.plan.times.every_us;
+    return every_us == 0 || now_us % every_us == US_PER_S;
+}
+
 static void run_copy(uint8_t node) {
     const struct work *work = &system_state(&monitor.state)->work;
     const bool waits = fact_now(node, "waits") != NULL;
     const bool limps = fact_now(node, "limps") != NULL && now_us / TICK_US % 20 == 0;
-    if ((node == 0 && now_us <= READY_US) || fact_now(node, "works") != NULL || limps ||
-        fact_now(node, "succeeds") != NULL)
+    const bool works = (node == 0 && now_us <= READY_US) || fact_now(node, "works") != NULL ||
+                       limps || fact_now(node, "succeeds") != NULL;
+    if (works && is_job_due() && fact_now(node, "skips") == NULL)
         print_line(node, SYSTEM_EVENT_WORK, WORK_PIECE);
     if (begins_now(node, "ends"))
         print_line(node, SYSTEM_EVENT_WORK, WORK_ENDS);
@@ -146,7 +156,7 @@ static void run_copy(uint8_t node) {
         put(event);
     }
 
-    set_role(node, set_has(work_all_workers(work, now_us), node) ? "leader" : ROLE_NAME_STANDBY);
+    set_role(node, set_has(work_leaders(work, now_us), node) ? "leader" : ROLE_NAME_STANDBY);
 }
 
 static void run_store(uint8_t node) {
@@ -228,7 +238,16 @@ static void tick(void) {
     }
 
     (void)monitor_time(&monitor, now_us);
-    play_statements(trial_next(&row.trial, &monitor, now_us));
+    if (after_job != NULL && is_job_due()) {
+        play_statements(after_job);
+        after_job = NULL;
+    }
+
+    const char *statements = trial_next(&row.trial, &monitor, now_us);
+    if (text_starts(statements, "wait job\n"))
+        after_job = strchr(statements, '\n') + 1;
+    else
+        play_statements(statements);
 }
 
 static int64_t us_of(const char *seconds) {
@@ -247,6 +266,7 @@ static void read_setting(const char *word, int64_t us) {
         { "failover", &row.plan.times.failover_us },
         { "patience", &row.plan.times.patience_us },
         { "max-downtime", &row.plan.times.max_downtime_us },
+        { "every", &row.plan.times.every_us },
         { "lease", &row.plan.times.lease_us },
         { "handover", &row.plan.times.handover_us },
         { "shown", &shown_us },
@@ -295,8 +315,10 @@ static void begin_survey(uint8_t store_nodes) {
     *system_setup(&header) = (struct system_setup){ .works = "job",
                                                     .store_nodes = store_nodes,
                                                     .failover_us = 10 * US_PER_S };
-    for (uint8_t i = 0; i < header.elect.nodes; i++)
+    for (uint8_t i = 0; i < header.elect.nodes; i++) {
         header.ring[i] = i;
+        header.elect.next[i] = (uint8_t)((i + 1) % header.elect.nodes);
+    }
 }
 
 /* A player must find at once that it is not met. */
@@ -336,6 +358,8 @@ static void run_row(const char *line) {
     survey_row_begin(&row, (struct survey_plan){ fault, .times = row.plan.times });
 
     header.max_downtime_us = row.plan.times.max_downtime_us;
+    system_setup(&header)->every_us = row.plan.times.every_us;
+    system_setup(&header)->groups.has_job = row.plan.times.every_us > 0;
     monitor_init(&monitor, &header, NULL);
     now_us = 0;
     for (uint8_t i = 0; i < header.elect.nodes; i++)
@@ -669,18 +693,18 @@ TEST(a_store_that_does_not_come_back_is_not_the_fault_of_the_service) {
 /* ---- the row without a fault ---- */
 
 TEST(the_row_without_a_fault_waits_a_minute_and_restarts_a_waiting_copy) {
-    STORY(says, "no-fault: A works 0, B succeeds 5 => PASS\n");
+    STORY(says, "no-fault: A works 0, C succeeds 5 => PASS\n");
     assert_int_equal(row.trial.began_us[TRIAL_FAULT], READY_US + 60 * US_PER_S);
-    assert_string_equal(node_name(row.trial.restarted), "C");
+    assert_string_equal(node_name(row.trial.restarted), "B");
 
-    STORY(says, "no-fault: for 2, A works 0, B succeeds 5 => PASS; the copies were left alone for "
+    STORY(says, "no-fault: for 2, A works 0, C succeeds 5 => PASS; the copies were left alone for "
                 "only 2.0 s[...]\n"
-                "no-fault: A works 0, C works 61 => FAIL: split brain of A and C[...] when the "
-                "waiting copy C had been restarted\n");
+                "no-fault: A works 0, B works 61 => FAIL: split brain of A and B[...] when the "
+                "waiting copy B had been restarted\n");
 }
 
 TEST(the_restarted_copy_hides_neither_old_standbys_nor_an_outage) {
-    STORY(says, "no-fault: handover 3, A works 0, C succeeds 3 => FAIL: no old standby took over "
+    STORY(says, "no-fault: handover 3, A works 0, B succeeds 3 => FAIL: no old standby took over "
                 "from A within 30.0 s, although new ones took at most 3.0 s > let [...]\n"
                 "no-fault: A works 0..30 => FAIL: the work stopped for at least 70.0 s\n");
     assert_int_equal(row.trial.restarted, NODE_NONE);
@@ -695,9 +719,29 @@ TEST(the_only_standby_grows_old_again_after_its_restart) {
 TEST(a_lock_that_moves_without_a_fault_is_told_with_its_rhythm) {
     STORY(says,
           "no-fault: A works 0..8, B works 6..14, C works 12..20, A works 18 => FAIL: the lock "
-          "moved every 6.0 s, and [...] > see that the holder's renewal extends the lease\n"
+          "moved every 6.0 s: [...] > see that the holder's renewal extends the lease\n"
           "no-fault: A works 0..5, B works 6..11, C works 12..39, A works 40, C succeeds 1 => "
           "PASS; the lock moved 3 times without any fault\n");
+}
+
+/* ---- scheduled jobs ---- */
+
+TEST(a_scheduled_service_is_watched_until_its_next_job) {
+    STORY(lengths, "crash: every 60, B works 100, C succeeds 0       => 68 52 68\n"
+                   "store-pause: every 60, A works 0, B succeeds 0 => 93 93 62\n"
+                   /* The job in which it is cut off may go to another copy much later. */
+                   "partition: every 2, B works 3, C succeeds 0    => 60 [...]\n"
+                   "no-fault: every 60, A works 0, C succeeds 0    => 0.1 59.9 68\n");
+    assert_int_equal(row.trial.began_us[TRIAL_FAULT], 181 * US_PER_S);
+}
+
+TEST(a_skipped_job_is_counted_and_judged_before_the_last_step) {
+    STORY(says, "crash: every 2, B works 5, C succeeds 0    => PASS\n"
+                "no-fault: every 2, A works 0, A skips 63..65, C succeeds 0 => FAIL: [...] skipped "
+                "[...] B had been restarted[...]\n"
+                "shutdown: every 2, B works 5, C succeeds 0 => FAIL: [...] skipped [...]\n");
+    EXPECT_TEXT(told(RESULTS_TEXT, FOR_TERMINAL),
+                "[...]repeated jobs  skipped jobs[...]  0             2  [...]");
 }
 
 /* ---- the whole survey ---- */

@@ -17,8 +17,7 @@ int survey_fault_index(const struct fault_form *self);
 /* Returns the nth of their different names, or NULL after the last. */
 const char *survey_fault_name(int nth);
 
-/* Adds the statements that begin it.  `words` needs the link for COURSE_EACH_LINK, and may have
- * another target than the usual one. */
+/* Adds the statements that begin it.  `words` needs only the link, for COURSE_EACH_LINK. */
 void survey_fault_add_beginning(const struct fault_form *self, struct form_words words,
                                 struct text *out);
 /* Returns the statements that repair it, or "". */

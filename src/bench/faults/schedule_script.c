@@ -55,6 +55,11 @@ static void put_expectation(struct script_writer *self, int after_tenths, const 
 static int put_moment(struct script_writer *self, const struct aimed_fault *fault) {
     switch (fault->moment) {
     case MOMENT_SETTLED:
+        if (!header_is_scheduled(self->header))
+            return fault->delay_tenths;
+
+        put(self, 0, "wait job"); /* by chance, a fault would hardly ever meet a short one */
+        return 0;
     case MOMENT_FAILOVER:
         return fault->delay_tenths;
     case MOMENT_RETURN: /* the fault would wait for a leader anyway, but could not demand one */

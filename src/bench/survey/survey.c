@@ -105,6 +105,7 @@ static void plan_run(struct survey *self, const struct fault_form *fault,
     const struct trial_times times = { .for_us = fault_us(request),
                                        .failover_us = request->failover_us,
                                        .patience_us = request->patience_us,
+                                       .every_us = system_setup(&request->spec.header)->every_us,
                                        .max_downtime_us = request->spec.header.max_downtime_us };
     survey_row_begin(run->own, (struct survey_plan){
                                    fault, times, .only_learns = fault == self->teacher,

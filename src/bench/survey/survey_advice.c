@@ -297,7 +297,7 @@ static void describe_pass(const struct service_trial *trial, struct advice *out)
         advise(out, "for a quicker handover, see that the service releases the lock on SIGTERM");
 
     add_slow_return(trial, cost.longest, out);
-    if (trial->last_step.new_holder != NODE_NONE)
+    if (trial->last_step.new_holder != NODE_NONE && !trial->has_violation)
         add_little_proof(trial, out);
 }
 

@@ -50,7 +50,7 @@ static void describe_early_failure(const struct service_trial *trial, const char
                                    struct advice *out) {
     if (trial->moves.count > 0) {
         add_moves(&trial->moves, &out->reason);
-        text_add(&out->reason, ", and ");
+        text_add(&out->reason, ": ");
     }
 
     if (trial->failure == TRIAL_NOBODY_WORKS)

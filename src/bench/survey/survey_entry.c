@@ -18,6 +18,8 @@
 #include "systems/subject/judge/properties.h"
 #include "systems/subject/trace/client_summary.h"
 #include "systems/subject/trace/impact.h"
+#include "systems/subject/trace/job_words.h"
+#include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
@@ -51,6 +53,12 @@ static void describe_details(const struct survey_row *row, struct text *out) {
         survey_proof_describe_fate(&row->proof, noun, "the repair", row->repair_us, out);
     else
         survey_proof_describe_fate(&row->proof, noun, "the fault began", row->fault_us, out);
+}
+
+static void describe_jobs(const struct campaign_run *run, struct text *out) {
+    const struct jobs jobs = jobs_at(&system_state(&run->result.account)->jobs, run->result.end_us);
+    text_add_char(out, '\n');
+    jobs_describe(&jobs, out);
 }
 
 static void write_facts(const void *context, struct writer *out) {
@@ -192,7 +200,11 @@ static void tell_service(const struct campaign_run *run, struct entry *entry,
     if (step->new_holder != NODE_NONE)
         entry->figure[SURVEY_LAST_STEP_US] = step->took_us;
 
+    /* The job that fails a row is counted, even if that is decided in the last step. */
+    const struct job_summary all_jobs = entry->summary.jobs;
     entry->summary = trial->summary;
+    if (entry->exit != EXIT_HOLDS)
+        entry->summary.jobs = all_jobs;
     entry->summary.machine_busy |= entry->cause == CAUSE_BUSY_MACHINE;
     if (entry->is_skipped || entry->cause == CAUSE_GAVE_UP)
         return;
@@ -201,6 +213,9 @@ static void tell_service(const struct campaign_run *run, struct entry *entry,
         baseline_describe(trial, entry->exit != EXIT_HOLDS ? entry->reason : NULL, words);
     else
         advice_describe(trial, words);
+
+    if (entry->exit != EXIT_HOLDS)
+        describe_jobs(run, &words->remarks);
 
     advice_describe_end(trial, system_state(&run->result.account), words);
     if (entry->cause == CAUSE_BUSY_MACHINE && words->reason.length > 0)
@@ -241,6 +256,7 @@ static void replace_words(struct results *results, const struct campaign_run *ru
 
     struct text details = text_local(WORDS_BYTES);
     describe_details(row, &details);
+    describe_jobs(run, &details);
 
     const char *of_run = survey_row_is_of_service(row) ? "" : entry->remarks;
     entry->remarks = entry->advice = "";
@@ -265,11 +281,15 @@ static void note_caveats(struct results *results, const struct campaign_run *run
     const struct work *work = &system_state(&run->result.account)->work;
     struct text note = text_local(WORDS_BYTES);
 
-    if (system_state(&run->result.account)->has_work && work->is_belief)
+    if (system_state(&run->result.account)->has_work && work->is_belief && !work->groups.has_job)
         work_describe_measure(work, &note);
     else if (run->result.cause == CAUSE_HELD)
         text_add(&note, verdict_caveat(&run->result.verdict));
 
+    text_add_char(&note, '\n');
+    work_describe_turns(work, &note);
+    if (work->groups.has_job && work->every_us == 0)
+        text_add(&note, "To find skipped jobs, too, give --every.");
     results_add_lines(results, &results->notes, note.data);
 }
 

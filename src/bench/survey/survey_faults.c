@@ -51,8 +51,7 @@ static const struct fault_form *original_of(const struct fault_form *self) {
 
 void survey_fault_add_beginning(const struct fault_form *self, struct form_words words,
                                 struct text *out) {
-    if (words.target == NULL)
-        words.target = self->survey->target != NULL ? self->survey->target : "leader";
+    words.target = self->survey->target != NULL ? self->survey->target : "leader";
     words.step = self->survey->step;
     ENSURE(form_words_fill(&words, original_of(self)->begin, "\n", out));
 }

@@ -191,8 +191,10 @@ static void add_row_lines(const struct results *results, enum audience audience,
         struct text words = text_local(ROW_BYTES);
 
         describe_failed_runs(&group, &words);
-        if (needs_reason(results, entry))
+        if (needs_reason(results, entry)) {
             add_sentences(entry->reason, &words);
+            text_addf(&said, "\n%s", entry->reason);
+        }
 
         /* Rows that fail alike are explained once.  Other remarks qualify a row's own numbers. */
         if (entry->exit == EXIT_VIOLATED && entry->figure[SURVEY_FAILED_BY] == SUMMARY_UNMEASURED)

@@ -19,6 +19,7 @@
 #include "core/trace/summary.h"
 #include "core/trace/voters.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
@@ -30,7 +31,11 @@
 #define SPLIT_MOST_US (30 * US_PER_S)      /* a split brain that lasts is watched no longer */
 #define SHUTDOWN_MOST_US (30 * US_PER_S)   /* then a node that has not stopped is killed */
 #define TCP_PAUSE_MOST_US (120 * US_PER_S) /* between two tries to send the same data */
+#define JOB_WATCH_MOST_US                                                                          \
+    (5 * US_PER_S) /* two copies begin the same job at about the same time                         \
+                    */
 enum {
+    QUIET_PERIODS = 3,   /* the row without a fault sees at least so many jobs */
     TAKEOVER_FACTOR = 4, /* a takeover may take so many times as long as an earlier one */
     SLOW_FACTOR = 4,     /* an old holder that works on slowly is watched so many times as long */
 };
@@ -53,10 +58,12 @@ void trial_begin(struct service_trial *self, const struct fault_form *fault,
 /* ---- how long ---- */
 
 /* Returns the statements that begin the fault, which last as long as the trial. */
-static const char *beginning(struct service_trial *self) {
+static const char *beginning(struct service_trial *self, const struct monitor *monitor) {
     struct text statements = text_in(self->statements, sizeof self->statements);
-    const char *target = self->restarted != NODE_NONE ? node_name(self->restarted) : NULL;
-    survey_fault_add_beginning(self->fault, (struct form_words){ .target = target }, &statements);
+    if (header_is_scheduled(&monitor->header))
+        text_add(&statements, "wait job\n");
+
+    survey_fault_add_beginning(self->fault, (struct form_words){ 0 }, &statements);
     return self->statements;
 }
 
@@ -83,7 +90,7 @@ static int64_t plan_us(const struct trial_times *times) {
     const int64_t seen_us = times->lease_us > 0
                                 ? trial_outlast_us(times->lease_us)
                                 : time_max(trial_outlast_us(times->handover_us), TRIAL_GUESS_US);
-    return time_max(seen_us, trial_outlast_us(times->failover_us));
+    return time_max(seen_us, trial_outlast_us(time_max(times->failover_us, times->every_us)));
 }
 
 static int64_t idle_us(const struct work *work) {
@@ -96,13 +103,18 @@ static int64_t idle_us(const struct work *work) {
 /* Returns for how long all must look well: an overlap needs this time to show that it is too long.
  */
 static int64_t watch_us(const struct monitor *monitor) {
-    return monitor->header.programs.overlap_us + 2 * idle_us(&system_state(&monitor->state)->work) +
-           MARGIN_US;
+    const struct work *work = &system_state(&monitor->state)->work;
+    const int64_t lines_us =
+        work_is_scheduled(work) ? time_min(idle_us(work), JOB_WATCH_MOST_US) : 2 * idle_us(work);
+    return monitor->header.programs.overlap_us + lines_us + MARGIN_US;
 }
 
 /* Returns how long the copies are left alone in the row without a fault. */
 static int64_t quiet_us(const struct service_trial *self) {
-    return self->times->for_us > 0 ? self->times->for_us : TRIAL_QUIET_US;
+    /* The restart waits for one more job. */
+    const struct trial_times *times = self->times;
+    return time_max(times->for_us > 0 ? times->for_us : TRIAL_QUIET_US,
+                    (QUIET_PERIODS - 1) * times->every_us);
 }
 
 /* Returns how long a takeover is waited for, if a similar one took known_us (0: none is known). */
@@ -111,8 +123,9 @@ static int64_t patience_us(const struct service_trial *self, const struct monito
     if (self->times->patience_us > 0)
         return self->times->patience_us;
 
+    /* That the next job went to another copy says nothing about a lease. */
     int64_t limit_us = TRIAL_TAKEOVER_S * US_PER_S;
-    if (known_us > 0)
+    if (known_us > 0 && !header_is_scheduled(&monitor->header))
         limit_us = time_min(limit_us, time_max(TAKEOVER_FACTOR * known_us, TAKEOVER_LEAST_US));
 
     /* The failover time of the header includes that of a store with replicas. */
@@ -255,6 +268,7 @@ static const char *finish(struct service_trial *self, enum trial_failure failure
 
     const struct work_cost cost = work_cost(&system_state(&monitor->state)->work, now_us);
     self->failure = failure;
+    self->has_violation = has_violation(monitor);
     self->last_overlap = cost.latest;
     self->down_us = cost.is_down ? cost.last.length_us : 0;
     enter(self, TRIAL_OVER, now_us);
@@ -272,8 +286,7 @@ static const char *ask(struct service_trial *self, const char *statements) {
 /* The holder is the copy that was last to begin a stretch of work. */
 static void follow_moves(struct trial_moves *self, const struct work *work) {
     const struct work_stretch *stretch = work->lock[0].stretch;
-    const bool may_take_turns = work->is_belief && work->lock[0].gaps > 0;
-    if (may_take_turns)
+    if (work_has_breaks(work, 0)) /* its copies may take turns */
         return;
 
     uint8_t holder = 0;
@@ -291,18 +304,6 @@ static void follow_moves(struct trial_moves *self, const struct work *work) {
         self->last_us = stretch[holder].first_us;
     }
     self->holder = holder;
-}
-
-/* Returns the copy whose last work lies furthest back, or the last of several. */
-static uint8_t idlest_copy(const struct monitor *monitor) {
-    const struct work_copy *copy = system_state(&monitor->state)->work.copy;
-    uint8_t found = 0;
-    for (uint8_t i = 1; i < count_copies(monitor); i++) {
-        if (copy[i].worked_us <= copy[found].worked_us)
-            found = i;
-    }
-
-    return found;
 }
 
 static const char *while_left_alone(struct service_trial *self, const struct monitor *monitor,
@@ -326,8 +327,7 @@ static const char *while_left_alone(struct service_trial *self, const struct mon
         return now_us >= self->limit_us ? finish(self, TRIAL_NOBODY_WORKS, monitor, now_us) : "";
     }
 
-    self->restarted = idlest_copy(monitor);
-    return ask(self, beginning(self));
+    return ask(self, beginning(self, monitor));
 }
 
 /* ---- the fault ---- */
@@ -359,6 +359,12 @@ static bool may_work_slowly(const struct service_trial *self, const struct monit
            monitor->state.broken[PROPERTY_S2] == 0;
 }
 
+/* The job in which a copy is held up may have a lock of its own, whose lease no takeover shows. */
+static bool may_lose_job(const struct service_trial *self, const struct monitor *monitor) {
+    return self->fault->survey->course == COURSE_HOLDER_AWAY &&
+           system_setup(&monitor->header)->groups.has_job && !has_violation(monitor);
+}
+
 /* A repair that came now would kill the store in the middle of its graceful shutdown. */
 static bool is_store_stopping(const struct service_trial *self, const struct monitor *monitor) {
     return self->fault->survey->course == COURSE_BRIEF && self->began_with == COMMAND_SHUTDOWN &&
@@ -386,8 +392,10 @@ static int64_t fault_end_us(const struct service_trial *self, const struct monit
 
     if (failover->new_holder == NODE_NONE)
         return failover->from_us + fault_patience_us(self, monitor);
-    return failover->from_us + failover->took_us +
-           watch_us(monitor) * (may_work_slowly(self, monitor) ? SLOW_FACTOR : 1);
+
+    const int64_t seen_us =
+        failover->took_us + watch_us(monitor) * (may_work_slowly(self, monitor) ? SLOW_FACTOR : 1);
+    return failover->from_us + time_max(seen_us, may_lose_job(self, monitor) ? TRIAL_QUIET_US : 0);
 }
 
 /* Notes what a fault of the holder has shown about the lease, for the trials to come. */
@@ -492,6 +500,23 @@ static int64_t recovery_least_us(const struct service_trial *self, const struct 
     return course == COURSE_OVER_LEASE || course == COURSE_BRIEF ? self->planned_us : 0;
 }
 
+/* The crash of the last step must neither excuse a job that is missing nor break one off.  So it
+ * waits for the judges, and then for the break after a new job, unless the service has no breaks.
+ */
+static bool awaits_jobs(const struct service_trial *self, const struct monitor *monitor,
+                        int64_t watched_us, int64_t now_us) {
+    const struct system_state *own = system_state(&monitor->state);
+    const struct work *work = &own->work;
+    if (!work_is_scheduled(work) || has_violation(monitor))
+        return false;
+
+    const int64_t begun_us = work->copy[work->lock[0].worker].worked_us;
+    const bool is_break = begun_us > self->calm_us && now_us - begun_us < idle_us(work) / 3 &&
+                          set_is_empty(work->lock[0].open);
+    return now_us < jobs_open_us(&own->jobs, watched_us) ||
+           (!is_break && now_us < watched_us + idle_us(work));
+}
+
 static const char *end_recovery(struct service_trial *self, const struct monitor *monitor,
                                 int64_t now_us) {
     if (survey_fault_is_baseline(self->fault) && has_violation(monitor))
@@ -543,7 +568,10 @@ static const char *during_recovery(struct service_trial *self, const struct moni
         return is_late && cost.last.length_us >= watch_us(monitor)
                    ? finish(self, TRIAL_NOBODY_WORKS, monitor, now_us)
                    : "";
-    if (!is_late && now_us < time_max(watched_us, time_plus(self->calm_us, watch_us(monitor))))
+
+    const int64_t end_us =
+        time_min(time_max(watched_us, time_plus(self->calm_us, watch_us(monitor))), self->limit_us);
+    if (now_us < end_us || awaits_jobs(self, monitor, end_us, now_us))
         return "";
 
     return end_recovery(self, monitor, now_us);
@@ -583,6 +611,8 @@ static void on_asked_command(struct service_trial *self, const struct monitor *m
     loss->from_us = event->t_us;
     if (self->stage == TRIAL_START) {
         self->began_with = event->command.kind;
+        if (survey_fault_is_baseline(self->fault))
+            self->restarted = set_first(event->command.who);
     } else {
         const struct node_set who = event->command.who;
         loss->stopped = who;
@@ -620,7 +650,7 @@ const char *trial_next(struct service_trial *self, const struct monitor *monitor
     case TRIAL_START:
         self->store_leader = set_first(system_state(&monitor->state)->store.leaders);
         return survey_fault_is_baseline(self->fault) ? while_left_alone(self, monitor, now_us)
-                                                     : ask(self, beginning(self));
+                                                     : ask(self, beginning(self, monitor));
     case TRIAL_FAULT:
         follow_outage(self, monitor, now_us);
         return during_fault(self, monitor, now_us);

@@ -30,7 +30,7 @@
 
 /* What all trials of a survey share.  Each time is 0 if it is not given, or not known yet. */
 struct trial_times {
-    int64_t for_us, failover_us, patience_us, max_downtime_us; /* the options of these names */
+    int64_t for_us, failover_us, patience_us, max_downtime_us, every_us; /* these options */
 
     int64_t lease_us;     /* the longest takeover from a holder that had fallen silent */
     int64_t handover_us;  /* the longest from one whose connections were closed */
@@ -80,6 +80,7 @@ struct service_trial {
     /* The results, once it is over.  A stage that was left out has the length 0. */
     enum trial_failure failure;
     bool lacks_worker;  /* a wait for a copy to work has reached its limit */
+    bool has_violation; /* a judge has found one */
     bool is_overlong;   /* a stage has lasted longer than it should have, by what is known now */
     bool is_store_lost; /* the store has not come back, so nothing is known of the service */
     struct trial_takeover failover, last_step;

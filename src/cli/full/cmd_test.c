@@ -22,9 +22,11 @@
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/sys.h"
+#include "systems/subject/trace/setup.h"
 
 #define SIMULATED_TIME_S 30
 #define CLUSTERS_TIME_MINUTES 10
+#define CLUSTERS_TIME_PERIODS 60 /* of --every, if that is longer */
 
 static const struct option_row test_options[] = {
     { "time", "DUR",
@@ -88,7 +90,11 @@ static int64_t default_time_us(const struct options *options, const struct test_
     if (has_random ? request->has_seeds : __builtin_popcount(request->searches) == 1)
         return TIME_NEVER;
 
-    return (is_real(options) ? CLUSTERS_TIME_MINUTES * 60 : SIMULATED_TIME_S) * US_PER_S;
+    if (!is_real(options))
+        return SIMULATED_TIME_S * US_PER_S;
+
+    return time_max(CLUSTERS_TIME_MINUTES * 60 * US_PER_S,
+                    CLUSTERS_TIME_PERIODS * system_setup(&options->settings)->every_us);
 }
 
 static struct test_request read_request(const struct options *options) {

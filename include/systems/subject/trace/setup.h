@@ -122,6 +122,9 @@ const char *header_leading_role(const struct trace_header *header);
 /* Are several of them meant to lead at once? */
 bool header_has_many_primaries(const struct trace_header *header);
 
+/* Is the program known to work in separate jobs? */
+bool header_is_scheduled(const struct trace_header *header);
+
 /* Can lost writes fail the run? */
 bool header_limits_losses(const struct trace_header *header);
 /* Returns "short timeouts", "default timeouts", or words that say that --config has set them. */

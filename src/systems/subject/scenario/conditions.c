@@ -20,6 +20,7 @@
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 
 /* ---- fencing ---- */
@@ -217,10 +218,21 @@ static bool is_app_settled(const struct condition_query *query, struct condition
 
 static const struct condition_judge app_judge = { .holds = is_app_settled };
 
+/* ---- scheduled jobs ---- */
+
+static bool has_job_begun(const struct condition_query *query, struct condition_watch *watch) {
+    const struct work *work = &system_state(query->state)->work;
+    const uint8_t leader = state_leader(query->state, query->now_us);
+    return leader != NODE_NONE && work->copy[leader].worked_us >= watch->begun_us;
+}
+
+static const struct condition_judge job_judge = { .holds = has_job_begun };
+
 /* ---- the table ---- */
 
 #define NO_FENCING "only a real system whose file has `# fencing: yes` can fence a node"
 #define NO_APP "only a real system with --app has an application"
+#define NO_JOBS "only a service with a group `job` or with --every has jobs"
 #define NO_ACTIONS "only a real system whose file has `# actions:` runs any"
 #define LOGS_HAVE_NO_FOR "logs have no `for`: `log` waits `within` a time, and `no log` looks back"
 
@@ -335,6 +347,15 @@ const struct condition_info system_conditions[] = {
         .lag_us = 2 * WRITES_LAG_US,
         .refusal = NO_APP,
     },
+    [SYSTEM_CONDITION_JOB] = {
+        .words = "job",
+        .syntax = "job",
+        .help = "a copy of a scheduled service begins a job, and so is `leader`",
+        .shape = ARGUMENTS_NOTHING,
+        .judge = &job_judge,
+        .no_for = "a job begins at one moment, so it has no `for`",
+        .refusal = NO_JOBS,
+    },
 };
 
 bool system_condition_needs_clients(const struct condition *condition) {
@@ -351,6 +372,8 @@ const char *system_condition_unsuitable(const struct condition *condition,
         return NO_FENCING;
     if (judge == &action_judge && setup->actions[0] == '\0')
         return NO_ACTIONS;
+    if (judge == &job_judge && !header_is_scheduled(run))
+        return NO_JOBS;
     if (judge == &app_judge || condition_property(condition) == PROPERTY_A1)
         return setup->has_app ? NULL : NO_APP;
 

@@ -20,6 +20,7 @@ enum system_condition_kind {
     SYSTEM_CONDITION_KEPT,
     SYSTEM_CONDITION_FRESH,
     SYSTEM_CONDITION_APP_SETTLED,
+    SYSTEM_CONDITION_JOB,
     SYSTEM_CONDITION_COUNT
 };
 extern const struct condition_info system_conditions[SYSTEM_CONDITION_COUNT + 1];

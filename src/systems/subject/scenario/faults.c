@@ -70,7 +70,8 @@ const struct fault_form sandbox_faults[] = {
     /* Of a service, those that find most come first. */
     { SURVEY_NO_FAULT, .like = "shutdown",
       SURVEY("The copies are left alone. Then a waiting one is restarted, as in a deployment.",
-             .proof = IMPACT_NODES_STOPPED, .scope = FOR_SERVICE, .course = COURSE_NO_FAULT) },
+             .proof = IMPACT_NODES_STOPPED, .scope = FOR_SERVICE, .course = COURSE_NO_FAULT,
+             .target = "follower") },
     { "partition", .like = "isolate",
       SURVEY("The lock's holder is partitioned from all other nodes.",
              .proof = IMPACT_PACKETS_DROPPED, .scope = FOR_SERVICE, .course = COURSE_HOLDER_AWAY) },

@@ -62,6 +62,10 @@ bool header_has_many_primaries(const struct trace_header *header) {
            system_setup(header)->store_has_many_leaders;
 }
 
+bool header_is_scheduled(const struct trace_header *header) {
+    return system_setup(header)->groups.has_job || system_setup(header)->every_us > 0;
+}
+
 bool header_limits_losses(const struct trace_header *header) {
     const struct system_setup *setup = system_setup(header);
     return setup->has_clients && (setup->store_nodes == 0 || setup->max_lost.is_given);
