@@ -147,7 +147,7 @@ static bool is_worn_out(const struct wear *wear) {
 }
 
 /* The caller holds the lock. */
-static bool has_room(const struct process_pool *self, int64_t bytes) {
+static bool has_capacity(const struct process_pool *self, int64_t bytes) {
     for (int i = 0; i < self->idle_count; i++)
         bytes += self->idle[i].wear.bytes;
     return !self->has_stopped && self->idle_count < IDLE_MAX && bytes <= IDLE_BYTES_MAX;
@@ -166,7 +166,7 @@ static void put_idle(struct process_pool *self, struct used_process *used) {
     empty_log(&used->process);
 
     pthread_mutex_lock(&self->lock);
-    const bool is_kept = !is_worn_out(&used->wear) && has_room(self, used->wear.bytes);
+    const bool is_kept = !is_worn_out(&used->wear) && has_capacity(self, used->wear.bytes);
     if (is_kept)
         self->idle[self->idle_count++] = *used;
     pthread_mutex_unlock(&self->lock);
