@@ -11,6 +11,7 @@ NODE = "-- python3 tests/nodes/tells-only-a-role.py"
 RANDOM = "--only random --seeds 1..2 --set fault-time=1s --format json"
 CHECK = "--only model -n 2 --set kills=0 --format json"
 SCREEN = "--engine sim --seed 1 --set progress=done --no-terminal --keys screen.keys"
+FOLLOWER = """while read -r line; do echo '{"dest":"ringleader","body":{"type":"state","role":"follower"}}'; done"""
 
 # command, option, is it the default for programs?, another value, the other arguments
 TRIED = [
@@ -24,7 +25,7 @@ TRIED = [
     ("test", "nodes", False, "3", RANDOM),
     ("test", "quorum", False, "majority", RANDOM),
     ("test", "hop", False, "2ms", RANDOM),
-    ("test", "recover", False, "9s", "--only random -n 2 --seed 3 --set lasting=yes --max-downtime 1us --trace - -- raft"),
+    ("test", "recover", False, "9s", "--only random -n 2 --seed 3 --set lasting=no --trace - -- sh follower.sh"),
     ("test", "quorum", False, "majority", CHECK),
     ("test", "channel", False, "1", CHECK + " --set pauses=1"),
     ("test", "start", False, "any", CHECK),
@@ -42,7 +43,7 @@ TRIED = [
 UNSEEN = {"memory", "timeout", "terms", "progress", "max-lost", "timeouts", "tells"}
 
 # What differs from run to run, or only tells what the command line was.
-NOISE = re.compile(r'"(seconds|search_us|bytes|options)":[^,]*| in [0-9.]+ s|"command":"[^"]*"|"recover_assumed":true,')
+NOISE = re.compile(r'"(seconds|search_us|bytes|options)":[^,]*| in [0-9.]+ s|"command":"[^"]*"')
 
 
 def output(*words):
@@ -84,7 +85,8 @@ def shown(command, option, text):
     return re.findall(r'"engine":"\w+"', text) if (command, option) == ("run", "engine") else text
 
 
-for name, line in (("short.ring", "100ms end"), ("instant.ring", "1ms end"), ("screen.keys", "screen -")):
+for name, line in (("short.ring", "100ms end"), ("instant.ring", "1ms end"), ("screen.keys", "screen -"),
+                   ("follower.sh", FOLLOWER)):
     with open(name, "w", encoding="ascii") as file:
         print(line, file=file)
 output("run", *SIM.replace("--trace -", "--trace short.jsonl").split())

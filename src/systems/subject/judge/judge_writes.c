@@ -236,7 +236,7 @@ static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
     const struct system_state *own = system_state(&monitor->state);
     const bool limits_stale = system_setup(&monitor->header)->max_stale_us > 0;
     struct unjudged out = judge_programs_unjudged(monitor, now_us);
-    if (goes_by_writers(monitor)) {
+    if (own->has_work || goes_by_writers(monitor)) {
         const int64_t split_us = summary_of(&monitor->state, now_us).split_brain_us;
         if (split_us != SUMMARY_UNMEASURED)
             out.why[PROPERTY_S2] = UNJUDGED_NOT;
