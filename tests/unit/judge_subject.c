@@ -28,9 +28,9 @@ static const struct property_info other_properties[] = { { .name = "thrift" }, {
 
 static const struct subject toy = { .exempt_properties = ~PROPERTY_BIT(S2),
                                     .has_known_rules = true,
-                                    .own_properties = toy_properties };
-static const struct subject twin = { .own_properties = toy_properties };
-static const struct subject other = { .own_properties = other_properties };
+                                    .own_properties = { toy_properties } };
+static const struct subject twin = { .own_properties = { toy_properties } };
+static const struct subject other = { .own_properties = { other_properties } };
 static const struct subject bare = { .exempt_properties = ~PROPERTY_BIT(S2),
                                      .has_known_rules = true };
 

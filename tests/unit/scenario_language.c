@@ -232,7 +232,7 @@ TEST(a_wrong_expectation_is_reported_at_its_column) {
           "expect term A > 3 within 1s => 15: unknown word `>`; did you mean `>=`? [...]\n"
           "expect term A >= 0 within 1s => 18: expected a term from 1 to 4294967295, not `0`\n"
           "expect violation luck within 1s => 18: expected one of election-safety, "
-          "single-leader, [...]store-durability, at-most-once, at-least-once, within, for or the "
+          "single-leader, [...]at-most-once, at-least-once, store-durability, within, for or the "
           "end of the line, not `luck`\n");
 }
 

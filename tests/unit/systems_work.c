@@ -642,6 +642,24 @@ TEST(the_first_election_is_no_split_brain_and_its_silence_no_usual_gap) {
     assert_string_equal(violations, "");
 }
 
+TEST(what_the_first_election_has_ended_is_in_no_later_sum) {
+    begin_election(false, NULL);
+    STORY(service, "A works 0..9000/100\n"
+                   "B works 50..950/100\n"
+                   "B works 1650..1750/100\n"
+                   "B works 5050..5550/100\n"
+                   "cost 9000 => down 0, split 500\n");
+    assert_string_equal(violations, "");
+}
+
+TEST(the_tokens_of_an_election_must_rise) {
+    begin_election(false, NULL);
+    STORY(service, "A works 0..5000/100 =4\n"
+                   "B works 6000..7000/100 =4\n"
+                   "violations 7000 => 6000 rising tokens: B took over with token 4 after A had "
+                   "used token 4\n");
+}
+
 TEST(a_split_brain_that_outlasts_the_start_fails) {
     begin_election(true, NULL);
     STORY(service, "A begins 100\n"

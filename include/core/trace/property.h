@@ -113,3 +113,5 @@ enum property property_by_name(const char *name);
  * true for one that is judged only on request. */
 bool property_applies(enum property property, const struct subject *subject,
                       enum quorum_policy policy);
+/* Is it among the `own_properties` of this subject? */
+bool property_is_brought_by(enum property property, const struct subject *subject);

@@ -9,6 +9,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+enum { PROPERTY_TABLES = 2 };
+
 struct subject {
     /* Its word in results, and in the headings of the dashboard's help, as in "[keys: ring]". */
     const char *name;
@@ -26,8 +28,9 @@ struct subject {
 
     /* A bit for each of the PROPERTIES that is not judged in it. */
     uint32_t exempt_properties;
-    /* Further ones of its own.  The table ends with a row of zeroes; subjects may share one. */
-    const struct property_info *own_properties;
+    /* Further ones of its own.  A table is NULL, or ends with a row of zeroes.  The last table of a
+     * subject may also be the first of the next. */
+    const struct property_info *own_properties[PROPERTY_TABLES];
 
     /* ---- what is known of its election ---- */
 

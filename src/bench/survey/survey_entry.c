@@ -9,6 +9,7 @@
 #include "bench/survey/survey_proof.h"
 #include "bench/survey/survey_results.h"
 #include "bench/survey/survey_row.h"
+#include "bench/survey/survey_trial.h"
 #include "campaign/results_json.h"
 #include "campaign/run_entry.h"
 #include "core/base/text.h"
@@ -169,7 +170,7 @@ static void tell_system(const struct campaign_run *run, struct entry *entry, str
         entry->figure[SURVEY_FAILED_BY] = SUMMARY_SPLIT_BRAIN;
     if (violated == PROPERTY_A1)
         entry->figure[SURVEY_FAILED_BY] = SURVEY_BY_APP;
-    if (violated == PROPERTY_S2 && row->fault_us == TIME_NEVER)
+    if (violated != PROPERTY_COUNT && row->fault_us == TIME_NEVER)
         entry->figure[SURVEY_FAILED_BY] = SURVEY_BEFORE_FAULT;
 
     if (result->cause == CAUSE_EXPECTATION)

@@ -69,7 +69,8 @@ static void choose_link(struct survey_observer *self, struct run *run) {
 static bool is_decided(const struct survey_row *row, const struct monitor *monitor) {
     if (row->fault_us == TIME_NEVER)
         return monitor->gave_up[0] != '\0' ||
-               (row->plan.has_last_step && monitor->verdict.violations > 0);
+               (row->plan.has_last_step && state_is_ready(&monitor->state) &&
+                monitor->verdict.violations > 0);
 
     return row->plan.has_last_step &&
            (monitor->verdict.expectations_failed > 0 ||

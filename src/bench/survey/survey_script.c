@@ -77,10 +77,11 @@ void survey_script_of_row(const struct survey_row *row, struct scenario *out) {
         return;
     }
 
-    /* What has no repair is watched for as long as a fault lasts, since its harm may come late. */
+    /* What has no repair is watched for as long as a fault lasts, since its harm may come late.
+     * Before a last step, the nodes get that time to rejoin. */
     const int64_t for_us = row->plan.times.for_us;
-    const int64_t watch_us =
-        time_max(survey_fault_ends(row->plan.fault) ? 0 : for_us, SURVEY_AFTER_US);
+    const bool ends_soon = survey_fault_ends(row->plan.fault) && !row->plan.has_last_step;
+    const int64_t watch_us = time_max(ends_soon ? 0 : for_us, SURVEY_AFTER_US);
 
     struct text script = text_local(SURVEY_SCRIPT_BYTES);
     add_fault(row, &script);

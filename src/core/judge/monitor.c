@@ -236,9 +236,11 @@ static void judge(struct monitor *self, const struct event *event) {
     if (judges->after != NULL)
         judges->after(self, event);
 
-    const struct property_info *own = self->state.subject->own_properties;
-    for (; own != NULL && own->name != NULL; own++)
-        own->check(self, event, property_by_name(own->name));
+    for (int i = 0; i < PROPERTY_TABLES; i++) {
+        const struct property_info *own = self->state.subject->own_properties[i];
+        for (; own != NULL && own->name != NULL; own++)
+            own->check(self, event, property_by_name(own->name));
+    }
 
     self->verdict.elections = self->state.elections;
     if (self->header.engine == ENGINE_THREADS && judge_busy_event(self, event))

@@ -108,13 +108,7 @@ static bool brings_condition(const struct subject *subject, const struct conditi
             return true;
     }
 
-    const struct property_info *property = subject->own_properties;
-    for (; property != NULL && property->name != NULL; property++) {
-        if (property == property_info(condition_property(condition)))
-            return true;
-    }
-
-    return false;
+    return property_is_brought_by(condition_property(condition), subject);
 }
 
 bool subject_has_condition(const struct subject *subject, const struct condition *condition,

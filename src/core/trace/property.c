@@ -20,13 +20,15 @@ static const struct property_info *find_own(enum property property,
     *table = NULL;
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
-        const struct property_info *row = (*each)->own_properties;
-        if (row == NULL || row == *table)
-            continue;
+        for (int i = 0; i < PROPERTY_TABLES; i++) {
+            const struct property_info *row = (*each)->own_properties[i];
+            if (row == NULL || row == *table)
+                continue;
 
-        for (*table = row; row->name != NULL; row++) {
-            if (number++ == property)
-                return row;
+            for (*table = row; row->name != NULL; row++) {
+                if (number++ == property)
+                    return row;
+            }
         }
     }
 
@@ -57,6 +59,19 @@ enum property property_by_name(const char *name) {
     return PROPERTY_COUNT;
 }
 
+bool property_is_brought_by(enum property property, const struct subject *subject) {
+    const struct property_info *table;
+    if (find_own(property, &table) == &unused)
+        return false;
+
+    for (int i = 0; i < PROPERTY_TABLES; i++) {
+        if (table == subject->own_properties[i])
+            return true;
+    }
+
+    return false;
+}
+
 bool property_applies(enum property property, const struct subject *subject,
                       enum quorum_policy policy) {
     const bool needs_quorum = (property_info(property)->traits & NEEDS_QUORUM) != 0;
@@ -66,6 +81,5 @@ bool property_applies(enum property property, const struct subject *subject,
     if (property < PROPERTY_OWN)
         return (subject->exempt_properties >> property & 1) == 0;
 
-    const struct property_info *table;
-    return find_own(property, &table) != &unused && table == subject->own_properties;
+    return property_is_brought_by(property, subject);
 }

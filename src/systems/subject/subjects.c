@@ -31,7 +31,7 @@ const struct subject subject_system = {
     .tui = &system_tui,
     .report = &system_report,
     .exempt_properties = UNSEEN_PROPERTIES,
-    .own_properties = system_properties,
+    .own_properties = { system_properties, work_properties },
     .reports_roles = true,
     .is_polled = true,
     .names_messages = true,
@@ -53,7 +53,7 @@ const struct subject subject_service = {
     .report = &service_report,
     /* Only its store has terms, and that is not under test. */
     .exempt_properties = UNSEEN_PROPERTIES | PROPERTY_BIT(S1) | PROPERTY_BIT(S3),
-    .own_properties = service_properties,
+    .own_properties = { work_properties, service_properties },
     .reports_roles = true,
     .is_polled = true,
     .names_messages = true,

@@ -403,7 +403,7 @@ void service_describe_start(const struct service *self, struct text *out) {
     else
         text_addf(out, "too few lines have come to know how often the %s works: give --every DUR%s",
                   noun(self),
-                  self->work.is_belief || self->work.lock[0].gaps > 0
+                  self->work.is_belief || (self->work.lock[0].gaps > 0 && !self->work.is_election)
                       ? ""
                       : ". A line that is printed only once, when a node begins to lead or to "
                         "work, needs --begins and --ends in place of --works");

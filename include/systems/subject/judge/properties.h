@@ -3,7 +3,7 @@
 
 #include "core/trace/property.h"
 
-extern const struct property_info system_properties[], service_properties[];
+extern const struct property_info system_properties[], work_properties[], service_properties[];
 
 /* Their numbers depend on the list of subjects, and so are no constants. */
 #define PROPERTY_W1 property_by_name("durability")

@@ -14,7 +14,6 @@
 
 enum { PATTERN_BYTES = 200, REMEDY_BYTES = 256, LOG_FOLDER_BYTES = 512 };
 #define STALE_ANY_US LIMIT_ZERO_US
-#define APP_HINT "An application without a lock is given with --app (ringleader help applications)"
 
 /* The failures for which a system's file can name a remedy. */
 enum remedy_case {

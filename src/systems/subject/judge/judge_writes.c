@@ -19,6 +19,7 @@
 #include "core/trace/state.h"
 #include "core/trace/summary.h"
 #include "systems/subject/judge/judge_app.h"
+#include "systems/subject/judge/judge_jobs.h"
 #include "systems/subject/judge/judge_work.h"
 #include "systems/subject/judge/judges.h"
 #include "systems/subject/judge/properties.h"
@@ -90,8 +91,6 @@ static void after(struct monitor *monitor, const struct event *event) {
     excuse_actions(monitor, event);
     if (!monitor_is_comment(event))
         judge_work_overlaps(monitor, event->t_us);
-    if (system_setup(&monitor->header)->groups.has_token)
-        judge_tokens(monitor, event, PROPERTY_T1);
     if (system_event_kind(event) == SYSTEM_EVENT_ACKNOWLEDGED && goes_by_writers(monitor))
         judge_writers(monitor);
 }
@@ -158,7 +157,7 @@ static struct timed_failure span(const struct monitor *monitor, const struct eve
         return judge_app_span(monitor);
     if (violation->property == PROPERTY_R1)
         return span_of_stale_reads(monitor);
-    if (system_state(&monitor->state)->work.overlap_count > 0)
+    if (system_state(&monitor->state)->work.overlap_count > 0 || violation->property == PROPERTY_J2)
         return judge_work_span(monitor, violation);
     if (violation->property != PROPERTY_S2 || !goes_by_writers(monitor))
         return judge_programs_span(monitor, violation);
@@ -266,6 +265,9 @@ static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
         out.own = &judge_no_data;
     }
 
+    if (state_is_ready(&monitor->state))
+        judge_jobs_unjudged(monitor, &out);
+
     return out;
 }
 
@@ -277,12 +279,12 @@ static bool describe_breach(enum property property, const struct summary *summar
         text_add(out, "acknowledged writes were lost");
     else if (property == PROPERTY_A1)
         judge_app_describe(&summary->app, out);
-    else if (property == PROPERTY_T1)
-        text_add(out, TOKENS_BREACH);
     else if (property == PROPERTY_R1)
         text_add(out, "reads were stale for longer than the limit");
+    else if (property == PROPERTY_T1)
+        text_add(out, TOKENS_BREACH);
     else
-        return false;
+        return judge_jobs_describe_breach(property, summary, out);
 
     return true;
 }

@@ -19,18 +19,22 @@ const struct property_info system_properties[] = {
     { 0 },
 };
 
-const struct property_info service_properties[] = {
+const struct property_info work_properties[] = {
     { "T1", "rising-tokens", "rising tokens", "token did not rise",
       "with a group `token`: a new holder's fencing token is higher than all before it",
       IS_SAFETY | ON_REQUEST, judge_tokens },
-    { "W2", "store-durability", "store durability", "store loses writes",
-      "with `max-lost`: the store of a service loses no more acknowledged writes than that",
-      IS_SAFETY | ON_REQUEST | GUARDS_DATA, judge_durability },
     { "J1", "at-most-once", "at most once", "a job is repeated",
       "with a group `job`: no job of a service is finished twice",
       IS_SAFETY | ON_REQUEST | GUARDS_DATA, judge_repeated_jobs },
     { "J2", "at-least-once", "at least once", "a job is skipped",
       "with that and --every: each period has its job, unless a fault excuses it", ON_REQUEST,
       judge_skipped_jobs },
+    { 0 },
+};
+
+const struct property_info service_properties[] = {
+    { "W2", "store-durability", "store durability", "store loses writes",
+      "with `max-lost`: the store of a service loses no more acknowledged writes than that",
+      IS_SAFETY | ON_REQUEST | GUARDS_DATA, judge_durability },
     { 0 },
 };

@@ -244,6 +244,17 @@ static struct jobs jobs_of(const struct ended_run *run) {
     return jobs_at(&state->jobs, run->end_us);
 }
 
+void service_report_describe_work(const struct ended_run *run, struct text *remarks) {
+    const struct work *work = work_of(run);
+
+    const struct jobs jobs = jobs_of(run);
+    jobs_describe(&jobs, remarks);
+    if (work->groups.has_job)
+        jobs_describe_measure(&jobs, remarks);
+    else
+        work_describe_measure(work, remarks);
+}
+
 /* Tells of the worst overlap, however short it was, and what was judged. */
 static void describe_result(const struct ended_run *run, struct text *remarks,
                             struct text *details) {
@@ -268,13 +279,7 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
 
     tokens_describe_late(tokens_of(run), work, remarks);
     text_add(remarks, tokens_of(run)->late.number > 0 ? ".\n" : "");
-
-    const struct jobs jobs = jobs_of(run);
-    jobs_describe(&jobs, remarks);
-    if (work->groups.has_job)
-        jobs_describe_measure(&jobs, remarks);
-    else
-        work_describe_measure(work, remarks);
+    service_report_describe_work(run, remarks);
 }
 
 static void explain(const struct ended_run *run, struct text *out) {
@@ -314,7 +319,6 @@ static void write_locks(const struct work *work, int64_t end_us, struct writer *
 }
 
 void service_report_write_work(const struct ended_run *run, struct writer *out) {
-
     const struct work *work = work_of(run);
     const struct work_overlap worst = work_cost(work, run->end_us).worst;
     writer_begin(out, "work", '{');

@@ -133,6 +133,7 @@ static void rephrase_for_work(const struct system_setup *setup, struct report_ph
     meaning[SETTING_BEGINS] = "With such a line, a node began to work as the leader.";
     meaning[SETTING_ENDS] = "With such a line, a node ended its work.";
     meaning[SETTING_IDLE] = "A node without a line of work for this long had stopped working.";
+    meaning[SETTING_EVERY] = "The period in which the leader was to run one job.";
     meaning[SETTING_OVERLAP] = "The test fails if two nodes work at once for longer than this, in "
                                "all, from one fault to the next.";
     phrases->check[PROPERTY_S2] = "two nodes do not work at once for longer than --overlap";
@@ -306,7 +307,7 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
 
     const struct system_state *state = run->own_state;
     if (state->has_work)
-        work_describe_measure(&state->work, remarks);
+        service_report_describe_work(run, remarks);
 
     if (details != NULL && writes->acknowledged > 0) {
         text_add(details, "writes: ");
@@ -325,9 +326,9 @@ static void explain(const struct ended_run *run, struct text *out) {
     }
 
     tokens_describe_wrong(&state->tokens, &state->work, out);
-    text_add_char(out, '\n');
+    text_add(out, state->tokens.wrong.number > 0 ? "\n" : "");
     tokens_describe_late(&state->tokens, &state->work, out);
-    text_add_char(out, '\n');
+    text_add(out, state->tokens.late.number > 0 ? "\n" : "");
 }
 
 static const char *remedy_for_overlap(const struct work_overlap *overlap) {

@@ -293,7 +293,13 @@ static enum err choose_work(struct settings *settings, struct err_info *info) {
                             "application: give --app COMMAND (ringleader help applications)");
 
     setup->has_roles_by_work = setup->state[0] == '\0';
-    return stores_check_patterns(setup, info);
+    const enum err err = stores_check_patterns(setup, info);
+    if (err == ERR_NONE && setup->groups.has_job && setup->client[0] != '\0' &&
+        !text_equal(setup->client, "none"))
+        return err_describe(
+            info, ERR_USAGE,
+            "a run counts either jobs or writes: leave out --client, or the group `job`");
+    return err;
 }
 
 static enum err check_host_names(const char *names, struct err_info *info) {

@@ -49,12 +49,12 @@ void job_skip_describe(const struct job_skip *self, struct text *out) {
     static const char *const excuses[EXCUSE_KINDS] = {
         [EXCUSE_STORE] = "the store was unreachable",
         [EXCUSE_CLOCK] = "a clock was stepped",
-        [EXCUSE_HOLDER] = "the holder was killed, crashed, paused or partitioned",
+        [EXCUSE_HOLDER] = "its node was killed, crashed, paused or partitioned",
     };
 
     add_skipped(self, out);
     if (self->periods == 0)
-        text_addf(out, ": %s began it, and no copy finished it", node_name(self->node));
+        text_addf(out, ": %s began it, and nobody finished it", node_name(self->node));
     else
         text_addf(out, " after %s had run `%s`", node_name(self->node), self->job.name);
     if (self->excuse != EXCUSE_NONE)

@@ -384,6 +384,7 @@ static void forget_overlaps(struct work *self) {
     for (uint8_t i = 0; i < self->lock_count; i++) {
         self->lock[i].overlap = self->worst;
         self->lock[i].split_us = 0;
+        memset(&self->lock[i].sum, 0, sizeof self->lock[i].sum);
     }
 }
 
