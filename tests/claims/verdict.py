@@ -191,12 +191,12 @@ def term_complaints(measures):
 
     may_forget = world.header.get("no_durable_terms") or any(command.word in ("wipe", "disk", "call") for command in world.commands)
     for name in () if may_forget else world.names:
-        reports = [event for event in world.of("role", "stop", node=name) if event["t_us"] >= measures.ready_us]
+        reports = [event for event in world.of("role", "stop", node=name) if world.subject == "program" or event.get("term") != 0]
         kept = 0
         for event, following in zip(reports, reports[1:] + reports[-1:]):
             if isinstance(event.get("term"), int) and event.get("role") not in (None, "starting", "unknown"):
                 yield from require(event["term"] >= kept or violates(measures, "S3"), f"the term of {name} falls")
-                if world.subject == "program" or following["t_us"] - event["t_us"] > 500_000:
+                if world.subject == "program" or following["t_us"] > max(event["t_us"] + 500_000, measures.ready_us):
                     kept = event["term"]
 
 

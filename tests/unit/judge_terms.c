@@ -120,6 +120,14 @@ TEST(a_polled_term_may_be_lost_before_it_has_reached_the_disk) {
                  "7001 B is follower in term 4 => S3\n");
 }
 
+TEST(a_polled_follower_may_report_zero_while_it_shuts_down_but_not_after_its_restart) {
+    begin(&subject_system, &usual);
+    STORY(judge, "1 B is follower in term 0\n"
+                 "2000 B stops\n"
+                 "3000 B starts\n"
+                 "3001 B is follower in term 0 => S3\n");
+}
+
 TEST(an_action_other_than_resign_may_replace_the_data_of_its_node) {
     begin(&subject_system, &usual);
     act_on_b("resign", ACTION_BEGAN);

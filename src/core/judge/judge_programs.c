@@ -207,12 +207,17 @@ static void report_fall(struct monitor *monitor, const struct event *event) {
 /* Judges the term in a report of a role. */
 static void judge_term(struct monitor *monitor, const struct event *event) {
     struct judged_program *node = &monitor->programs.node[event->node];
+    const bool is_polled = monitor->state.subject->is_polled;
+    /* A poll that meets a library which is shutting down may get an empty status. */
+    if (is_polled && event->term == 0 && event->role == ROLE_FOLLOWER && !node->restarted)
+        return;
+
     if (term_is_newer(node->kept_term, event->term)) {
         report_fall(monitor, event);
         node->kept_term = event->term;
     }
 
-    if (!monitor->state.subject->is_polled)
+    if (!is_polled)
         node->kept_term = event->term;
     else if (event->term != node->term || node->restarted || event->role == ROLE_LEADER)
         node->confirm_us = event->t_us + CONFIRM_US;

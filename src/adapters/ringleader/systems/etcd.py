@@ -231,7 +231,8 @@ class Etcd(System):
         is_learner = NODE in self._members and NODE not in voters
         name = "learner" if is_learner else ROLES.get(raft["raftState"], "candidate")
         leader = nodes.get(raft["lead"])
-        return Role(name, raft["term"], leader, voters if self._voters_differ else ())
+        term = raft["term"] or None  # a Raft that has stopped answers with zeroes
+        return Role(name, term, leader, voters if self._voters_differ else ())
 
     def read_settings(self) -> Mapping[str, object]:
         """Its timeouts cannot be asked for."""
