@@ -2,14 +2,14 @@
 # key runs the job. A crash loses that one job, but on SIGTERM the copy finishes it first.
 #
 #     sudo apt install redis-server python3-redis
-#     ringleader survey --store redis --every 2s --begins 'begin report (?P<job>\d+)' \
+#     ringleader survey --store redis --every 5s --begins 'begin report (?P<job>\d+)' \
 #         --ends 'end report (?P<job>\d+)' -- python3 cron-set-nx.py
 import signal, threading, time
 import redis
 
-PERIOD_S, DAY_S = 2, 86400
+PERIOD_S, DAY_S = 5, 86400
 
-store = redis.Redis(socket_timeout=1)
+store = redis.Redis(socket_timeout=2)
 stopping = threading.Event()
 signal.signal(signal.SIGTERM, lambda *_: stopping.set())
 
