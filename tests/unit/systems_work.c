@@ -6,7 +6,7 @@
  *     A works 0..5000/100 [LOCK]    a line every 100 ms; `A works 9000` is one
  *     A begins T [LOCK]             ends, exits, pauses, resumes, stops, starts, waits, answered
  *     A works 9000 =7 [LOCK]        with the fencing token 7
- *     A faults T, A heals T         a fault or a repair that does nothing else
+ *     A faults T, A heals T         a fault or a repair that does nothing else; D wipes T
  *     cost T, overlap T, workers T, violations T, story T      as of that time
  */
 #include "core/base/macros.h"
@@ -187,9 +187,12 @@ static void service(const char *text, struct text *out) {
         }
     }
 
-    if (text_equal(verb, "faults") || text_equal(verb, "heals")) {
+    if (text_equal(verb, "faults") || text_equal(verb, "heals") || text_equal(verb, "wipes")) {
         struct event *event = add(EVENT_COMMAND, NODE_NONE, next_time(&line));
-        assert_true(command_parse(verb[0] == 'f' ? "cut A B" : "heal", 4, &event->command));
+        assert_true(command_parse(verb[0] == 'f'   ? "cut A B"
+                                  : verb[0] == 'h' ? "heal"
+                                                   : "wipe D",
+                                  4, &event->command));
         return;
     }
 
@@ -474,7 +477,7 @@ TEST(a_token_that_falls_or_is_given_twice_fails_once) {
     begin_service(false, 0);
     STORY(service, "A works 0..5000/100 =5\n"
                    "A works 5100 =1\n"
-                   "violations 30000 => 5100 rising tokens: A went on with token 1 after it had "
+                   "violations 30000 => 5100 rising tokens: A began anew with token 1 after it had "
                    "used token 5\n");
 
     begin_service(false, 0);
@@ -484,6 +487,19 @@ TEST(a_token_that_falls_or_is_given_twice_fails_once) {
                    "A works 9000 =7\n"
                    "violations 30000 => 9000 rising tokens: A took over with token 7 after B had "
                    "used token 9\n");
+}
+
+TEST(a_holder_that_gets_its_own_token_again_from_an_empty_store_fails) {
+    FOR_EACH (loss, "A exits 5200\n", "A ends 5200\n") {
+        begin_service(false, 0);
+        STORY(service, "A works 0..5000/100 =1\n"
+                       "D stops 5100\nD wipes 5300\nD starts 6000\n"
+                       "A works 8000 =1\n"
+                       "violations 9000\n");
+        STORY(service, loss);
+        STORY(service, "violations 9000 => 8000 rising tokens: A began anew with token 1 after it "
+                       "had used token 1\n");
+    }
 }
 
 TEST(late_work_is_no_new_holder_and_excuses_no_overlap) {

@@ -36,6 +36,7 @@ struct token_lock {
     bool has_token;
     uint8_t holder; /* the copy that has shown the highest */
     uint64_t highest;
+    int64_t taken_us; /* when it last took the lock with that */
     uint8_t worker;   /* the last copy that was seen to work, … */
     int64_t alone_us; /* … and since when it does so alone and without a break */
     struct token_copy copy[NODES_MAX];
@@ -43,6 +44,7 @@ struct token_lock {
 
 struct tokens {
     struct token_clash wrong, late; /* the latest of each kind */
+    int64_t wiped_us;               /* when the store last began empty, or 0; the owner sets it */
     struct token_lock lock[WORK_LOCKS_MAX];
 };
 

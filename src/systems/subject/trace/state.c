@@ -148,6 +148,10 @@ static void fold_work(struct state *state, const struct event *event) {
     const uint32_t known = work->overlap_count;
     work_event(work, event);
     jobs_event(&system_state(state)->jobs, state, event);
+
+    if (event->kind == EVENT_START && set_has(state->voters.with[STANDING_STORE], event->node) &&
+        state->node[event->node].began_empty)
+        system_state(state)->tokens.wiped_us = event->t_us;
     tokens_event(&system_state(state)->tokens, work, event);
 
     for (uint8_t lock = 0; lock < work->lock_count && work->is_election; lock++) {

@@ -79,10 +79,40 @@ static void take_highest(struct token_lock *lock, uint8_t node, uint64_t token, 
     lock->has_token = true;
     lock->highest = token;
     lock->holder = node;
+    lock->taken_us = t_us;
     lock->worker = node;
     lock->copy[node] = (struct token_copy){
         .token = token, .floor = lock->copy[node].floor, .line_us = t_us, .has_token = true
     };
+}
+
+/* Has the copy given the lock up after since_us, so that it holds it anew if it works at t_us? */
+static bool has_retaken(const struct work *work, uint8_t lock, uint8_t node, int64_t since_us,
+                        int64_t t_us) {
+    const struct work_copy *copy = &work->copy[node];
+    if (copy->started_us > since_us && copy->started_us <= t_us)
+        return true;
+
+    /* A line of --ends may be about a job or another lock, and a last batch may follow it. */
+    const bool ends_hold =
+        work->lock_count == 1 && !work->groups.has_job && !work_has_breaks(work, lock);
+    return ends_hold && copy->told_us > since_us &&
+           (work->is_belief || t_us - copy->told_us > work_idle_us(work, lock) + TAKEOVER_US);
+}
+
+/* A holder may get its own number again, but not from a store that has forgotten it. */
+static void repeat_highest(struct tokens *self, const struct work *work, uint8_t number,
+                           int64_t t_us) {
+    struct token_lock *lock = &self->lock[number];
+    lock->worker = lock->holder;
+    lock->copy[lock->holder].token = lock->highest;
+    lock->copy[lock->holder].line_us = t_us;
+    if (!has_retaken(work, number, lock->holder, lock->taken_us, t_us))
+        return;
+
+    if (self->wiped_us > lock->taken_us)
+        note_wrong(self, number, lock->holder, t_us);
+    lock->taken_us = t_us;
 }
 
 static void on_token(struct tokens *self, const struct work *work, uint8_t number, uint8_t node,
@@ -90,9 +120,13 @@ static void on_token(struct tokens *self, const struct work *work, uint8_t numbe
     struct token_lock *lock = &self->lock[number];
     struct token_copy *copy = &lock->copy[node];
     const struct work_copy *process = &work->copy[node];
-    if (!lock->has_token || token > lock->highest ||
-        (token == lock->highest && node == lock->holder)) {
+    if (!lock->has_token || token > lock->highest) {
         take_highest(lock, node, token, t_us);
+        return;
+    }
+
+    if (token == lock->highest && node == lock->holder) {
+        repeat_highest(self, work, number, t_us);
         return;
     }
 
@@ -168,7 +202,7 @@ static void describe_clash(const struct token_clash *self, const char *verb,
 void tokens_describe_wrong(const struct tokens *self, const struct work *work, struct text *out) {
     const struct token_clash *wrong = &self->wrong;
     if (wrong->number > 0)
-        describe_clash(wrong, wrong->node == wrong->earlier_node ? "went on" : "took over", work,
+        describe_clash(wrong, wrong->node == wrong->earlier_node ? "began anew" : "took over", work,
                        out);
 }
 
