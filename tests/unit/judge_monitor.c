@@ -181,11 +181,28 @@ TEST(s2_without_terms_two_may_lead_only_for_a_moment) {
     STORY(judge, "0 B leads\n"
                  "100 A leads\n"
                  "125 B is follower\n"
+                 "500 cut A B\n"
                  "1000 C leads\n"
                  "1025\n"
                  "1025.001 => S2\n"
                  "details => single leader: A and C lead at once for more than 25 ms\n"
                  "2000\n");
+}
+
+TEST(s2_overlaps_add_up_until_the_next_fault_and_a_repair_is_none) {
+    programs(0);
+    STORY(judge,
+          "0 B leads\n"
+          "100 A leads\n"
+          "120 B is follower\n"
+          "500 heal\n"
+          "1000 C leads\n"
+          "1005\n"
+          "1005.001 => S2\n"
+          "details => single leader: A and C lead at once, and [...] add up to more than 25 ms\n"
+          "1010 A is follower\n"
+          "2000 B leads\n"
+          "2010\n");
 }
 
 TEST(s2_a_lease_or_a_term_of_only_one_leader_is_no_excuse_unless_that_lease_ends_in_time) {
@@ -197,7 +214,7 @@ TEST(s2_a_lease_or_a_term_of_only_one_leader_is_no_excuse_unless_that_lease_ends
     programs(0);
     STORY(judge, "0 A leads until 120\n"
                  "100 B leads\n"
-                 "1000 A leads until 1020\n"
+                 "1000 A leads until 1005\n"
                  "2000\n");
 }
 

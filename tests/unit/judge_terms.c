@@ -6,6 +6,7 @@
 #include "runtime/session/subject_program.h"
 #include "systems/subject/subjects.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
 
 #include "judge_rig.h"
 
@@ -139,4 +140,33 @@ TEST(an_action_other_than_resign_may_replace_the_data_of_its_node) {
     act_on_b("restore", ACTION_DONE);
     STORY(judge, "4000 B is follower in term 2\n"
                  "5000 B is follower in term 1 => S3\n");
+}
+
+static void acknowledge(uint8_t node, int from_ms, int until_ms) {
+    struct event event = blank_system_event(SYSTEM_EVENT_ACKNOWLEDGED, node);
+    system_event(&event)->by_leader = true;
+    system_event(&event)->write_count = 10;
+    event.span_from_us = MS(from_ms);
+    event.span_until_us = MS(until_ms);
+    put_to_monitor(&event);
+}
+
+TEST(the_times_of_two_writers_add_up_until_the_next_fault) {
+    static struct programs limits = { .overlap_us = MS(2000) };
+    programs_setup(&limits)->has_clients = true;
+
+    for (int has_fault = 0; has_fault < 2; has_fault++) {
+        begin(&subject_system, &limits);
+        JUDGE("1000 B leads term 6\n2500");
+        acknowledge(A, 0, 2500);
+        acknowledge(B, 1000, 2500);
+        JUDGE("2500 A is follower in term 6\n4000");
+        acknowledge(B, 2500, 4000);
+
+        JUDGE(has_fault ? "4000 cut B C" : "4000 heal");
+        JUDGE("5000 C leads term 7\n6500");
+        acknowledge(B, 4000, 6500);
+        acknowledge(C, 5000, 6500);
+        assert_int_equal(monitor.state.broken[PROPERTY_S2], !has_fault);
+    }
 }

@@ -10,6 +10,7 @@
 #include "core/judge/term_set.h"
 #include "core/judge/unjudged.h"
 #include "core/trace/event.h"
+#include "core/trace/overlap_sum.h"
 
 /* Two nodes lead for about one hop when the best one returns; real machines are slower. */
 enum { OVERLAP_HOPS = 3 };
@@ -35,6 +36,13 @@ struct judge_programs {
     bool elects_without_majority; /* some node has led before it had heard from a majority */
     bool overlapped_apart;        /* two leaders that cannot reach each other have broken S2 */
     enum { STUCK_NOT, STUCK_ONE_WAY, STUCK_PARTIAL } stuck; /* the cuts when L1 was last broken */
+    /* The times in which some two nodes lead that overlap_us applies to. */
+    struct rivalry {
+        struct overlap_sum sum;
+        int64_t fault_us;
+        int64_t from_us, until_us; /* of the latest; it goes on until a lease ends, or an event */
+        bool is_reported;          /* since that fault */
+    } rivalry;
     int claim_count;
     /* For S6 (known leader): a node says it follows a leader that has not yet said it leads. */
     struct follow_claim {

@@ -327,22 +327,71 @@ static uint8_t older_leader(const struct state *state, uint8_t a, uint8_t b) {
     return one < other ? a : b;
 }
 
-/* Returns when two nodes that both lead since from_us break S2 (single leader), or TIME_NEVER.
- * Durable terms fence the older leader, unless it relies on a lease. */
-static int64_t split_deadline_us(const struct monitor *monitor, uint8_t a, uint8_t b,
-                                 int64_t from_us) {
+/* Does the limit on overlaps apply if both nodes lead?  Durable terms fence the older leader,
+ * unless it relies on a lease.  Primaries are rivals only while they are apart. */
+static bool are_rivals(const struct monitor *monitor, uint8_t a, uint8_t b) {
     const struct judge_programs *self = &monitor->programs;
-
-    /* Primaries are rivals only while they are apart, which a fault has brought about. */
     if (monitor->state.has_many_leaders)
-        return state_leads_with(&monitor->state, a, b)
-                   ? TIME_NEVER
-                   : time_plus(time_max(from_us, self->faulted_us), self->overlap_us);
+        return !state_leads_with(&monitor->state, a, b);
 
     const uint8_t older = older_leader(&monitor->state, a, b);
     const bool has_lease = older != NODE_NONE && self->node[older].lease_us != TIME_NEVER;
-    const bool have_terms = self->node[a].term != TERM_NONE && self->node[b].term != TERM_NONE;
-    return have_terms && !has_lease ? TIME_NEVER : time_plus(from_us, self->overlap_us);
+    return has_lease || self->node[a].term == TERM_NONE || self->node[b].term == TERM_NONE;
+}
+
+/* Returns until when some two rivals will lead if nothing happens, or TIME_PAST. */
+static int64_t rivals_until_us(const struct monitor *monitor) {
+    const struct judged_program *node = monitor->programs.node;
+    int64_t until_us = TIME_PAST;
+    for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
+        for (uint8_t b = 0; b < a && node[a].leads_us != TIME_NEVER; b++) {
+            if (node[b].leads_us != TIME_NEVER && are_rivals(monitor, a, b))
+                until_us = time_max(until_us, time_min(node[a].lease_us, node[b].lease_us));
+        }
+    }
+
+    return until_us;
+}
+
+/* Adds up the overlaps until an event that has been judged. */
+static void track_rivalry(struct monitor *monitor, const struct event *event) {
+    struct rivalry *self = &monitor->programs.rivalry;
+    const int64_t now_us = event->t_us, until_us = rivals_until_us(monitor);
+    if (event->kind == EVENT_COMMAND && command_is_fault(&event->command)) {
+        self->fault_us = now_us;
+        self->is_reported = false;
+    }
+
+    const int64_t lasted_us = time_min(self->until_us, now_us);
+    overlap_sum_extend(&self->sum, lasted_us - self->from_us, lasted_us, self->fault_us);
+    if (until_us > now_us && self->until_us <= now_us) {
+        self->from_us = now_us;
+        overlap_sum_next(&self->sum);
+        overlap_sum_extend(&self->sum, 0, now_us, self->fault_us);
+    }
+
+    self->until_us = time_max(until_us, lasted_us);
+}
+
+/* Returns when the overlap of two leaders began to count.  Primaries are parted by a fault. */
+static int64_t rivals_since_us(const struct monitor *monitor, uint8_t a, uint8_t b) {
+    const struct judge_programs *self = &monitor->programs;
+    const int64_t from_us = time_max(self->node[a].leads_us, self->node[b].leads_us);
+    return monitor->state.has_many_leaders ? time_max(from_us, self->faulted_us) : from_us;
+}
+
+/* Returns when two nodes that both lead break S2 (single leader), or TIME_NEVER.  Once a sum has
+ * been reported, only an overlap that is too long by itself is news. */
+static int64_t split_deadline_us(const struct monitor *monitor, uint8_t a, uint8_t b) {
+    const struct rivalry *rivalry = &monitor->programs.rivalry;
+    const int64_t from_us = rivals_since_us(monitor, a, b);
+    if (!are_rivals(monitor, a, b))
+        return TIME_NEVER;
+
+    int64_t counts_us = from_us;
+    if (!rivalry->is_reported && rivalry->until_us > from_us)
+        counts_us = time_min(from_us, rivalry->from_us - rivalry->sum.earlier_us);
+    return time_max(from_us, time_plus(counts_us, monitor->programs.overlap_us));
 }
 
 /* Likewise for L1 (recovery), which a leader of an older term breaks by lingering. */
@@ -378,7 +427,7 @@ static struct overlap_limit limit_of_overlap(const struct monitor *monitor, uint
     if (from_us == TIME_NEVER || set_has(a->overlaps, other))
         return (struct overlap_limit){ .deadline_us = TIME_NEVER };
 
-    const int64_t split_us = split_deadline_us(monitor, one, other, from_us);
+    const int64_t split_us = split_deadline_us(monitor, one, other);
     const int64_t end_us = time_min(split_us, linger_deadline_us(monitor, one, other, from_us));
     return (struct overlap_limit){
         .deadline_us = end_us < time_min(a->lease_us, b->lease_us) ? end_us : TIME_NEVER,
@@ -390,11 +439,14 @@ static void report_split(struct monitor *monitor, uint8_t a, uint8_t b, int64_t 
     struct judge_programs *self = &monitor->programs;
     struct text text = violations_add_overdue(&monitor->found, deadline_us, PROPERTY_S2,
                                               "%s and %s lead at once", node_name(b), node_name(a));
+    const bool is_sum = deadline_us - rivals_since_us(monitor, a, b) < self->overlap_us;
     if (self->overlap_us != OVERLAP_ANY_US)
-        text_addf(&text, " for more than %s", short_time(self->overlap_us).data);
+        text_addf(&text, "%s more than %s", is_sum ? OVERLAP_SUM_WORDS : " for",
+                  short_time(self->overlap_us).data);
     if (monitor->state.has_many_leaders)
         text_add(&text, ", and do not reach each other");
 
+    self->rivalry.is_reported = true;
     self->overlapped_apart |= !set_has(cuts_mutual(&monitor->state.cuts, a), b);
 }
 
@@ -927,6 +979,8 @@ void judge_programs_event(struct monitor *monitor, const struct event *event) {
         return;
 
     judge_report(monitor, event);
+    if (state_is_ready(&monitor->state))
+        track_rivalry(monitor, event);
     judge_stability_event(monitor, event);
 }
 

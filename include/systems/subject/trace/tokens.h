@@ -44,7 +44,7 @@ struct token_lock {
 
 struct tokens {
     struct token_clash wrong, late; /* the latest of each kind */
-    int64_t wiped_us;               /* when the store last began empty, or 0; the owner sets it */
+    int64_t wiped_us;               /* when the store was last wiped, or 0; the owner sets it */
     struct token_lock lock[WORK_LOCKS_MAX];
 };
 

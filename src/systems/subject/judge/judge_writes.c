@@ -54,11 +54,25 @@ static struct write_cost cost_so_far(const struct monitor *monitor) {
     return writes_cost(&system_state(&monitor->state)->writes, 0, monitor->state.now_us);
 }
 
+/* Takes the total time of two writers, and returns the part of it that --overlap limits now. */
+static int64_t sum_writers_us(struct monitor *monitor, int64_t total_us) {
+    struct system_monitor *own = system_monitor(monitor);
+    if (total_us != own->summed_us)
+        overlap_sum_extend(&own->writers, own->writers.latest_us + total_us - own->summed_us,
+                           monitor->state.now_us, monitor->programs.rivalry.fault_us);
+    if (!monitor->state.availability.are_rivals)
+        overlap_sum_next(&own->writers);
+
+    own->summed_us = total_us;
+    return overlap_sum_us(&own->writers);
+}
+
 /* Reports S2 (single leader), once. */
 static void judge_writers(struct monitor *monitor) {
     const struct write_cost cost = cost_so_far(monitor);
     const int64_t limit_us = split_limit_us(monitor);
-    if (cost.two_us <= limit_us || system_monitor(monitor)->has_reported_split)
+    if (sum_writers_us(monitor, cost.two_us) <= limit_us ||
+        system_monitor(monitor)->has_reported_split)
         return;
 
     struct text text = violations_add(&monitor->found, PROPERTY_S2, "%s acknowledge writes at once",
@@ -162,9 +176,12 @@ static struct timed_failure span(const struct monitor *monitor, const struct eve
     if (violation->property != PROPERTY_S2 || !goes_by_writers(monitor))
         return judge_programs_span(monitor, violation);
 
-    const int64_t began_us = violation->t_us - cost_so_far(monitor).two_us;
-    const int64_t limit_us = split_limit_us(monitor);
-    return judge_busy_missed(limit_us, began_us + limit_us, OVERDUE_SPLIT_TOTAL);
+    const struct system_monitor *own = system_monitor(monitor);
+    const int64_t sum_us = overlap_sum_us(&own->writers), limit_us = split_limit_us(monitor);
+    struct timed_failure failure =
+        judge_busy_missed(limit_us, violation->t_us - sum_us + limit_us, OVERDUE_SPLIT_TOTAL);
+    failure.uncounted_us = own->summed_us - sum_us;
+    return failure;
 }
 
 /* ---- at the end of a run ---- */

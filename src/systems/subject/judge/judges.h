@@ -19,6 +19,8 @@ struct system_monitor {
     struct node_set bad_disks;        /* they are full, or fail */
     struct node_set may_replace_data; /* by an action that is running */
 
+    struct overlap_sum writers; /* the times in which two leaders acknowledged writes, … */
+    int64_t summed_us;          /* … and how much of their total it has taken */
     bool has_reported_split;
     uint64_t reported_lost;         /* how many lost writes have been reported */
     struct stale_stretch too_stale; /* the longest over `max-stale` since the last READ; or zero */

@@ -69,6 +69,9 @@ static void on_command(struct state *state, const struct command *command) {
     state->obstructed = packet_rules_nodes(&own->packet_rules);
     own->was_firewalled |= system_command_kind(command) == SYSTEM_COMMAND_BLOCK;
 
+    if (command->kind == COMMAND_WIPE && own->is_store &&
+        !set_is_empty(set_and(command->who, own->nodes)))
+        own->tokens.wiped_us = state->now_us;
     if (system_command_kind(command) == SYSTEM_COMMAND_SEARCH_LOG)
         log_search_begin(&own->log_search, command);
 }
@@ -148,10 +151,6 @@ static void fold_work(struct state *state, const struct event *event) {
     const uint32_t known = work->overlap_count;
     work_event(work, event);
     jobs_event(&system_state(state)->jobs, state, event);
-
-    if (event->kind == EVENT_START && set_has(state->voters.with[STANDING_STORE], event->node) &&
-        state->node[event->node].began_empty)
-        system_state(state)->tokens.wiped_us = event->t_us;
     tokens_event(&system_state(state)->tokens, work, event);
 
     for (uint8_t lock = 0; lock < work->lock_count && work->is_election; lock++) {
