@@ -79,6 +79,12 @@ def leases_overlap(said, holder, other, span):
     return {holder, other} <= now.leaders() and lasts(span, now.node[other].lease_until_us - now.t_us)
 
 
+def overlaps_add_up(said, one, other, span):
+    now_us = said.event["t_us"]
+    total_us = sum(min(until_us, now_us) - from_us for from_us, until_us in said.world.overlaps() if from_us < now_us)
+    return {one, other} <= said.before.acting() and total_us >= span_range(span)[0]
+
+
 def has_lingered(said, old, old_term, span, new, new_term):
     node = said.before.node
     return (node[old].lease_term == int(old_term) < int(new_term) == node[new].lease_term and
@@ -107,6 +113,8 @@ VIOLATIONS = Sentences(
      lambda s, one, other, span: s.has_lasted(span, lambda m: {one, other} <= m.acting())),
     (r"single leader: <node> and <node> lead at once for more than <span>, and do not reach each other",
      lambda s, one, other, span: s.has_lasted(span, lambda m: {one, other} <= m.acting() and m.apart({one, other}))),
+    (r"single leader: <node> and <node> lead at once, and with no fault between them the overlaps add up to more than <span>"
+     r"(?:, and do not reach each other)?", overlaps_add_up),
     (r"recovery: <node> still leads in term <term>, for more than <span> beside <node> in term <term>", has_lingered),
     (r"vote and term: <node> fell from term <term> to <term>(: it was revived.*)?",
      lambda s, name, old, new, revived: int(old) > int(new) == s.world.event(s.event["cause_seq"]).get("term", s.now.node[name].term) and
