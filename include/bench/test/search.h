@@ -50,6 +50,7 @@ struct test_request {
 #define RANDOM_TOTALS(X)                                                                           \
     X(RANDOM_RUNS, "random_runs", SUM)                                                             \
     X(LASTING_RUNS, "lasting_runs", SUM) /* of those */                                            \
+    X(TAKEOVER_RUNS, "takeover_runs", SUM)                                                         \
     X(RANDOM_RUNS_DUE, "random_runs_due", MAXIMUM)                                                 \
     X(FAULTS, "faults", SUM)                                                                       \
     X(WORST_FAILOVER, "worst_failover_us", MAXIMUM)                                                \
@@ -82,6 +83,8 @@ struct test_request {
 #define MODEL_TOTALS(X) X(MODEL_STATES, "model_states", SUM)
 
 #define TEST_TOTALS(X) RANDOM_TOTALS(X) CLUSTER_TOTALS(X) MODEL_TOTALS(X)
+
+enum { TEST_RUNS_LEAST = 20 }; /* fewer random runs show too little */
 
 enum test_total {
 #define X(symbol, ...) TOTAL_##symbol,

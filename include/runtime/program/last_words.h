@@ -10,7 +10,7 @@
 
 #include "core/base/text.h"
 
-enum { LAST_WORDS_LINE_BYTES = 200, LAST_WORDS_PLACE_BYTES = 64 };
+enum { LAST_WORDS_LINE_BYTES = 400, LAST_WORDS_PLACE_BYTES = 64 };
 
 struct said_line {
     char text[LAST_WORDS_LINE_BYTES];   /* "": there is none */

@@ -131,7 +131,7 @@ void schedule_script_write(const struct schedule *schedule, const struct trace_h
     out->last_step = self.count;
 
     /* What faults have done to the nodes that wait shows only when their turn comes. */
-    if (header_has_last_step(header)) {
+    if (header_must_fail_over(header)) {
         put(&self, 1, "crash leader");
         put_expectation(&self, 0, "leader in others");
         put(&self, TENTHS_PER_P / 2, "end");

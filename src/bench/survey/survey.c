@@ -111,6 +111,7 @@ static void plan_run(struct survey *self, const struct fault_form *fault,
                                    fault, times, .only_learns = fault == self->teacher,
                                    .has_clients = system_setup(&request->spec.header)->has_clients,
                                    .has_app = system_setup(&request->spec.header)->has_app,
+                                   .must_fail_over = header_must_fail_over(&request->spec.header),
                                    .has_last_step = header_has_last_step(&request->spec.header) });
 
     struct text name = text_in(run->name, sizeof run->name);

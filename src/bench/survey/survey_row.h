@@ -22,7 +22,7 @@ struct survey_plan {
     const struct fault_form *fault;
     struct trial_times times; /* a real system has only `for_us` */
     bool only_learns;         /* it is in no table, and is only there to show the lease */
-    bool has_clients, has_app, has_last_step;
+    bool has_clients, has_app, must_fail_over, has_last_step;
 };
 
 struct survey_row {

@@ -61,14 +61,15 @@ static bool stops_leader(const struct fault_survey *fault) {
 /* A node that returned would reset the connections on which the application hangs, or hide that
  * no other can take over. */
 static void add_repair(const struct survey_row *row, struct text *out) {
-    const char *repair = survey_fault_repair(row->plan.fault), *before = "";
+    const char *repair = survey_fault_repair(row->plan.fault);
+    struct text statements = text_local(SURVEY_SCRIPT_BYTES);
+    if (row->plan.must_fail_over && stops_leader(row->plan.fault->survey))
+        text_add(&statements, EXPECT_SUCCESSOR);
     if (row->plan.has_app && strstr(repair, "revive") != NULL)
-        before = "wait app settled\n";
-    if (row->plan.has_last_step && stops_leader(row->plan.fault->survey))
-        before = EXPECT_SUCCESSOR;
+        text_add(&statements, "wait app settled\n");
 
-    survey_script_add(before, row->plan.times.for_us, out);
-    survey_script_add(repair, before[0] != '\0' ? 0 : row->plan.times.for_us, out);
+    text_add(&statements, repair);
+    survey_script_add(statements.data, row->plan.times.for_us, out);
 }
 
 void survey_script_of_row(const struct survey_row *row, struct scenario *out) {

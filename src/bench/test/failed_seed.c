@@ -201,7 +201,8 @@ static void tell_unrepeated(const struct failed_seed *self, const struct rerun *
         return;
 
     entry->reason = "the program is not repeatable: it failed, but not again with the same input";
-    entry->advice = "Does it use its own clock or random numbers?\n";
+    entry->advice = "Does it use its own clock or random numbers? With --seed, two copies are "
+                    "compared, and a field that differs is named.\n";
 }
 
 bool failed_seed_tell(const struct failed_seed *self) {

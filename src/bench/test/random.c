@@ -35,7 +35,6 @@ enum {
     ROUND_SEEDS = 120,              /* of the next round; each further one has twice as many */
     ROUND_SEEDS_WITHOUT_MEMORY = 8, /* such runs are longer, and the scenarios wait for them */
     DOUBLINGS_MAX = 7,
-    RUNS_LEAST = 20,       /* a test whose time is up before so many has shown too little */
     SEEDS_PER_LASTING = 2, /* one run with lasting faults for so many others */
 };
 
@@ -56,6 +55,7 @@ static void count_run(struct results *results, const struct trial *trial,
                       const struct verdict *verdict) {
     results->total[TOTAL_RANDOM_RUNS]++;
     results->total[TOTAL_LASTING_RUNS] += trial->done.leaves_faults;
+    results->total[TOTAL_TAKEOVER_RUNS] += set_count(trial->leaders) > 1;
     results->total[TOTAL_FAULTS] += plan_count_faults(&trial->done);
     results->total[TOTAL_SITUATIONS] |= (int64_t)trial->seen;
 
@@ -71,7 +71,7 @@ static void count_run(struct results *results, const struct trial *trial,
 static void forget_runs(struct results *results) {
     static const enum test_total totals[] = {
         TOTAL_RANDOM_RUNS,  TOTAL_LASTING_RUNS,      TOTAL_FAULTS,         TOTAL_WORST_FAILOVER,
-        TOTAL_WORST_OUTAGE, TOTAL_WORST_SPLIT_BRAIN, TOTAL_WORST_RECOVERY,
+        TOTAL_WORST_OUTAGE, TOTAL_WORST_SPLIT_BRAIN, TOTAL_WORST_RECOVERY, TOTAL_TAKEOVER_RUNS,
     };
 
     for (size_t i = 0; i < COUNT_OF(totals); i++)
@@ -346,7 +346,7 @@ static struct plan_options options_of(const struct test_request *request) {
 
 static void prepare_totals(const struct random_search *self, const struct plan_options *options) {
     int64_t *total = self->reporter->results.total;
-    total[TOTAL_RANDOM_RUNS_DUE] = self->request->has_seeds ? 0 : RUNS_LEAST;
+    total[TOTAL_RANDOM_RUNS_DUE] = self->request->has_seeds ? 0 : TEST_RUNS_LEAST;
 
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
         if (options->programs != NULL || !sometimes_applies(kind, options->policy))

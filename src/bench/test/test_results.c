@@ -173,10 +173,20 @@ static bool waives_too_much(const struct results *results, struct text *reason) 
     return true;
 }
 
+static bool lacks_takeover(const struct results *results, struct text *reason) {
+    if (results->total[TOTAL_RANDOM_RUNS] < TEST_RUNS_LEAST ||
+        results->total[TOTAL_TAKEOVER_RUNS] > 0)
+        return false;
+
+    text_add(reason, "in no random run did another node take over from the first leader");
+    return true;
+}
+
 static bool is_open(const struct results *results, struct text *reason) {
     return waives_too_much(results, reason) || has_too_few_runs(results, reason) ||
            search_clusters_conclude(results, reason) != EXIT_HOLDS ||
-           cannot_see_two_leaders(results, reason) || lacks_required(results, reason);
+           cannot_see_two_leaders(results, reason) || lacks_required(results, reason) ||
+           lacks_takeover(results, reason);
 }
 
 static int conclude(const struct results *results, struct text *reason) {

@@ -61,6 +61,8 @@ static void before_event(void *context, const struct run *run, const struct even
     }
 
     trial->lives += event->kind == EVENT_START;
+    if (event->kind == EVENT_LEASE)
+        trial->leaders = set_with(trial->leaders, event->node);
     sometimes_event(&self->sometimes, &run_session(run)->monitor.state, event);
     if (self->to != NULL)
         self->to->put(self->to, event);

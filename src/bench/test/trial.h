@@ -6,16 +6,18 @@
 
 #include "bench/faults/fault_plan.h"
 #include "campaign/run.h"
+#include "core/base/node.h"
 #include "core/scenario/scenario.h"
 #include "core/trace/event.h"
 
 /* What a plan has come to, beyond the result of its run.  Large. */
 struct trial {
-    struct fault_plan done; /* the same run, as its commands were carried out */
-    uint64_t seen;          /* a bit for each enum sometimes_kind */
-    int reached;            /* see struct aim */
-    int lives;              /* how often a node has started */
-    int64_t recovered_us;   /* from calm_us until there was a leader; -1: not in time */
+    struct fault_plan done;  /* the same run, as its commands were carried out */
+    uint64_t seen;           /* a bit for each enum sometimes_kind */
+    struct node_set leaders; /* all that have led */
+    int reached;             /* see struct aim */
+    int lives;               /* how often a node has started */
+    int64_t recovered_us;    /* from calm_us until there was a leader; -1: not in time */
 
     bool has_failed;
     struct event violation; /* the first */

@@ -189,7 +189,8 @@ static void describe_failure(const struct verdict *self, const char *file, struc
         text_addf(out, "the program of node %s %s", node_name(failure->node),
                   failure->has_ended ? "crashed or exited" : "broke the protocol");
     else if (property == PROPERTY_N1 && !self->has_started)
-        text_addf(out, "the cluster has not started within %s", summary_time(self->error_us).data);
+        text_addf(out, "the nodes have not settled on one leader within %s",
+                  summary_time(self->error_us).data);
     else if (property == PROPERTY_O1)
         describe_outage(self, out);
     else if (judges->describe_breach == NULL || !judges->describe_breach(property, summary, out))

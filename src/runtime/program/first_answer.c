@@ -14,6 +14,8 @@
     "\nIt was run as a JSON node (ringleader help nodes). A server that uses the network itself "  \
     "needs --works PATTERN or --state COMMAND (ringleader help systems)."
 
+enum { WORDS_BYTES = 230, BRIEF_WORDS_BYTES = 100 }; /* they leave space for the advice */
+
 /* What a program has written to stdout. */
 struct printed {
     bool has_answered;
@@ -26,7 +28,7 @@ static void read_printed(const struct trace_header *header, const struct answer 
     const char *line;
     for (size_t at = 0, length; answer_next(answer, &at, &line, &length);) {
         struct parsed_line parsed;
-        struct text wrong = text_local(LAST_WORDS_LINE_BYTES);
+        struct text wrong = text_local(WORDS_BYTES);
         const bool is_valid = program_parse(header, line, length, &parsed, &wrong);
 
         out->has_answered |= parsed.kind == PARSED_READY || parsed.kind == PARSED_STATE;
@@ -40,7 +42,7 @@ static void read_printed(const struct trace_header *header, const struct answer 
 
 /* Returns false if it has printed nothing but messages. */
 static bool add_stdout(const struct printed *printed, struct text *out) {
-    struct text words = text_local(LAST_WORDS_LINE_BYTES);
+    struct text words = text_local(WORDS_BYTES);
     last_words_describe(&printed->words, &words);
     if (words.length > 0)
         text_addf(out, "; on stdout it printed: %s", words.data);
@@ -49,7 +51,7 @@ static bool add_stdout(const struct printed *printed, struct text *out) {
 
 static void describe_exit(const struct process *process, const struct printed *printed,
                           struct text *out) {
-    struct text how = text_local(LAST_WORDS_LINE_BYTES + LAST_WORDS_PLACE_BYTES);
+    struct text how = text_local(WORDS_BYTES);
     process_describe_exit(process, &how);
     text_addf(out, "the program cannot start: it ended with %s", how.data);
     (void)add_stdout(printed, out);
@@ -70,7 +72,7 @@ static void describe_silence(const struct process *process, const struct printed
         return;
     }
 
-    struct text words = text_local(LAST_WORDS_LINE_BYTES / 2);
+    struct text words = text_local(BRIEF_WORDS_BYTES);
     process_last_words(process, &words);
     if (words.length > 0)
         text_addf(out, "; its last output: %s", words.data);
@@ -86,7 +88,7 @@ enum err first_answer_check(const struct trace_header *header, const struct proc
     if ((!is_unfinished && end != ANSWER_ENDED) || answer_is_unwanted(process))
         return ERR_NONE;
 
-    struct printed printed = { .mistake = text_local(LAST_WORDS_LINE_BYTES) };
+    struct printed printed = { .mistake = text_local(WORDS_BYTES) };
     read_printed(header, answer, &printed);
     if (is_unfinished && printed.has_answered)
         return ERR_NONE;

@@ -39,8 +39,9 @@ static bool names_error(const char *line) {
 
 /* Is it what runtimes and parsers of options add after any error? */
 static bool is_closing_remark(const char *line) {
-    static const char *const openings[] = { "note: ", "hint: ",       "detail: ",  "usage: ",
-                                            "try '",  "exit status ", "node.js v", "for more " };
+    static const char *const openings[] = { "note: ",       "hint: ",    "detail: ",
+                                            "usage: ",      "try '",     "try `",
+                                            "exit status ", "node.js v", "for more " };
     const size_t length = strlen(line);
     for (size_t i = 0; i < COUNT_OF(openings); i++) {
         if (text_find(line, length, openings[i]) == 0)

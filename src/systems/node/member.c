@@ -244,7 +244,7 @@ static void copy_error(struct job *job, const char *line, size_t length) {
 }
 
 struct job_error {
-    char text[LAST_WORDS_LINE_BYTES];
+    char text[200];
 };
 
 static struct job_error last_error(const struct job *job) {

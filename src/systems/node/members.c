@@ -241,7 +241,10 @@ static enum err refuse_start(const struct members *self, uint8_t id, struct err_
         text_addf(&text, "the cluster cannot start: %s ended with ", node_name(id));
     process_describe_exit(process, &text);
     if (status == 0)
-        text_add(&text, "\nA start command must stay in the foreground.");
+        text_add(&text, "\nA start command must stay in the foreground. For a JSON node there is "
+                        "`ringleader test -- PROGRAM`.");
+    else if (self->setup->has_roles_by_work && header_is_own_system(&self->host->header))
+        text_add(&text, STORE_HINT);
     return ERR_USAGE;
 }
 

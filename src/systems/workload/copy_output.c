@@ -146,6 +146,14 @@ static void add_plain(const char *line, size_t length, struct text *out) {
     }
 }
 
+/* What a service has said before its last work does not explain its end. */
+static void forget_words_before_work(struct copy_output *self) {
+    if (self->first_matched_us == 0)
+        self->first_matched_us = self->written_us;
+    if (self->written_us - self->first_matched_us >= FALSE_START_US)
+        memset(&self->last_words, 0, sizeof self->last_words);
+}
+
 static void on_line(struct copy_output *self, const char *bytes, size_t length) {
     struct text line = text_local(PATTERN_LINE_BYTES);
     char end = '\n';
@@ -160,14 +168,10 @@ static void on_line(struct copy_output *self, const char *bytes, size_t length) 
         on_match(self, &match);
     }
 
-    if (matches && match.kind != WORK_ENDS) {
-        /* What it said before this work does not explain its end. */
-        memset(&self->last_words, 0, sizeof self->last_words);
-        return;
-    }
-
     last_words_take(&self->last_words, line.data, line.length);
-    if (self->reports_all && line.length > 0)
+    if (matches && match.kind != WORK_ENDS)
+        forget_words_before_work(self);
+    else if (self->reports_all && line.length > 0)
         self->report("said ", line.data);
 }
 
@@ -216,6 +220,7 @@ void copy_output_exit(struct copy_output *self, int status, int64_t now_us, bool
     release_all(self);
     last_words_describe(&self->last_words, &words);
     memset(&self->last_words, 0, sizeof self->last_words);
+    self->first_matched_us = 0;
     if (!is_expected)
         self->report("exit ", text_temp("%d %" PRId64 " %s", status, now_us, words.data));
 }

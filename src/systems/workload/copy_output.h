@@ -15,10 +15,14 @@
 #include <stdint.h>
 
 #include "core/base/error.h"
+#include "core/base/time.h"
 #include "runtime/program/last_words.h"
 #include "runtime/program/process.h"
 #include "systems/subject/trace/work.h"
 #include "systems/workload/patterns.h"
+
+/* If a service fails this soon after its first match, that may have been a line of its error. */
+#define FALSE_START_US US_PER_S
 
 /* Stdout and stderr are apart, or a piece of a traceback could join a line of work. */
 enum { COPY_STREAMS = 2, COPY_LINE_BYTES = 160 };
@@ -44,6 +48,7 @@ struct copy_output {
     } held[WORK_LOCKS_MAX];
 
     struct last_words last_words; /* since its last work */
+    int64_t first_matched_us;     /* since the service was last started; 0: no line has */
 };
 
 /* Sets all up, with patterns as patterns_open() takes them.  Its errors, and ERR_NO_FD. */

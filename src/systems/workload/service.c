@@ -289,10 +289,29 @@ static bool is_complete(const struct service *self, int64_t real_us) {
     return true;
 }
 
+static bool has_lasted(const struct service_copy *copy, int64_t now_us) {
+    return copy->first_matched_us != 0 && now_us - copy->first_matched_us >= FALSE_START_US;
+}
+
+static void count_false_starts(struct service_copy *copy, const struct event *event) {
+    const struct system_event *own = system_event(event);
+    if (system_event_kind(event) != SYSTEM_EVENT_EXIT) {
+        if (copy->first_matched_us == 0)
+            copy->first_matched_us = own->printed_us;
+        return;
+    }
+
+    const bool is_false =
+        own->exit_status != 0 && copy->first_matched_us != 0 && !has_lasted(copy, own->printed_us);
+    copy->false_starts = is_false ? copy->false_starts + 1 : 0;
+    copy->first_matched_us = 0;
+}
+
 /* Notes what a line tells about the start of its copy. */
 static void note_line(struct service *self, const struct event *event) {
     const struct system_event *own = system_event(event);
     struct service_copy *copy = &self->copy[event->node];
+    count_false_starts(copy, event);
     if (system_event_kind(event) == SYSTEM_EVENT_EXIT) {
         copy->exited_us = own->printed_us;
         copy->begun_us = own->printed_us + MEMBER_RESTART_US;
@@ -424,14 +443,37 @@ static bool will_not_match(const struct service *self) {
             now_us - self->repeats_from_us >= REPEATS_US + rest_us);
 }
 
+#define PORT_HINT "\nDoes it look for this --store, at the usual port?"
+
+/* Has the first copy failed right after its first match, and no copy done better? */
+static bool starts_falsely(const struct service *self) {
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (has_lasted(&self->copy[i], ring_of(self)->now_us))
+            return false;
+    }
+
+    return self->copy[0].false_starts > 0 && !self->is_disturbed;
+}
+
+static enum err refuse_exits(const struct service *self, struct err_info *info) {
+    const char *words = self->copy[0].last_words;
+    struct text text = text_in(info->text, sizeof info->text);
+    text_addf(&text, "the service cannot start: it has exited %u times",
+              (unsigned)self->work.copy[0].exits);
+    if (!has_worked(self))
+        text_addf(&text, ", and no line has matched %s", patterns_option(first_pattern(self)));
+    if (words[0] != '\0')
+        text_addf(&text, "; its last words: %s", words);
+    if (text_find(words, strlen(words), "refused") >= 0)
+        text_add(&text, PORT_HINT);
+    return ERR_USAGE;
+}
+
 static enum err refuse_pattern(const struct service *self, struct err_info *info) {
     const struct programs *programs = &self->host->header.programs;
     const int64_t waited_us = ring_of(self)->now_us - self->copy[0].first_begun_us;
     struct text text = text_in(info->text, sizeof info->text);
-    if (self->work.copy[0].exits >= EXITS_MOST)
-        text_addf(&text, "the service has exited %u times, and no line of it has matched",
-                  (unsigned)self->work.copy[0].exits);
-    else if (programs->patience_us == 0 && waited_us < NO_MATCH_US)
+    if (programs->patience_us == 0 && waited_us < NO_MATCH_US)
         text_add(&text, "the service keeps printing one kind of line, and no line has matched");
     else
         text_addf(&text, "in %s no line of the %s has matched", short_seconds(waited_us).data,
@@ -448,9 +490,11 @@ static enum err refuse_pattern(const struct service *self, struct err_info *info
             text_addf(&text, "\n    %s", self->said[i]);
     }
 
+    if (self->work.is_election)
+        text_add(&text, STORE_HINT);
     if (is_refused && !self->work.is_election)
-        text_add(&text, "\nDoes it look for this --store, at the usual port?");
-    else if (self->work.copy[0].exits < EXITS_MOST && programs->patience_us == 0)
+        text_add(&text, PORT_HINT);
+    else if (programs->patience_us == 0)
         text_add(&text, self->work.every_us == 0
                             ? "\nIf it works only now and then, give --every DUR."
                             : "\nIf it needs longer to start, give --set patience=DUR.");
@@ -461,8 +505,12 @@ static enum err refuse_pattern(const struct service *self, struct err_info *info
 static enum err check_start(const struct service *self, struct err_info *info) {
     const int64_t now_us = ring_of(self)->now_us;
     const int64_t limit_us = header_start_us(&self->host->header);
+    if (!has_worked(self) && !will_not_match(self))
+        return ERR_NONE;
     if (!has_worked(self))
-        return will_not_match(self) ? refuse_pattern(self, info) : ERR_NONE;
+        return self->work.copy[0].exits > 1 ? refuse_exits(self, info) : refuse_pattern(self, info);
+    if (starts_falsely(self) && self->copy[0].false_starts >= EXITS_MOST)
+        return refuse_exits(self, info);
 
     if (now_us < time_plus(self->work.lock[0].first_us, limit_us))
         return ERR_NONE;
@@ -500,7 +548,8 @@ enum err service_tick(struct service *self, struct err_info *info) {
     if (self->is_ready)
         return ERR_NONE;
 
-    self->is_ready = !self->is_held && work_rhythm_is_known(&self->work, ring->now_us) &&
+    self->is_ready = !self->is_held && !starts_falsely(self) &&
+                     work_rhythm_is_known(&self->work, ring->now_us) &&
                      set_is_empty(starting_copies(self));
     if (!self->is_ready)
         return self->is_disturbed ? ERR_NONE : check_start(self, info);

@@ -28,6 +28,8 @@ struct service_copy {
     int64_t begun_us;         /* when its service was last started, or will be again; TIME_NEVER */
     int64_t clock_real_us;    /* it has reported all lines up to then */
     int64_t exited_us;        /* when its service last ended by itself; TIME_PAST */
+    int64_t first_matched_us; /* since then; 0: no line has */
+    uint32_t false_starts;    /* in a row; see FALSE_START_US */
     char last_words[EVENT_TEXT_BYTES];
 };
 

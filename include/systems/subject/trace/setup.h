@@ -81,6 +81,7 @@ struct system_setup {
     /* Not in the trace; "" and 0 mean the system's own. */
     char store[PROGRAM_BYTES]; /* a service's: a name or a file with its options */
     char state[PROGRAM_BYTES], client[PROGRAM_BYTES]; /* for a shell */
+    bool is_built_in;                                 /* its file is */
     bool tells_settings;                              /* its file has the verb `settings` */
     char outside_client[4], lookup[4];                /* "yes" or "no" */
     int64_t failover_us;                              /* how long a failover takes, P */
@@ -96,14 +97,19 @@ OWN_FITS(struct system_setup, struct programs);
 #define programs_setup(programs) OWN_DATA(struct system_setup, programs)
 #define system_setup(holder) programs_setup(&(holder)->programs)
 
+#define STORE_HINT "\nIf it takes a lock in a store, name that with --store."
+
 /* Do the settings ask for a service, whose copies take a lock in a store? */
 bool programs_are_service(const struct programs *programs);
 /* Are nodes judged by the lines that they print?  With --app, a pattern is the application's. */
 bool programs_print_work(const struct programs *programs);
 /* Is it the user's own system, which has no file that describes it? */
 bool header_is_own_system(const struct trace_header *header);
-/* Do `survey` and `test` end with a crash of the leader, after which another node must take over?
- * They do where no client shows whether the other nodes are still of any use. */
+/* Must `survey` and `test` see another node take over from a leader that is down?  Only a built-in
+ * system is known to have an election at all. */
+bool header_must_fail_over(const struct trace_header *header);
+/* Does each row of a survey end with a crash of the leader for that?  It does where no client shows
+ * whether the other nodes are still of any use. */
 bool header_has_last_step(const struct trace_header *header);
 
 /* The nodes of a service's store; none for a real system. */

@@ -467,6 +467,7 @@ enum err system_file_version(const struct system_file *file, struct programs *pr
         struct text version = text_in(setup->system, sizeof setup->system);
         text_add_n(&version, line, strcspn(line, "\n"));
         text_copy(setup->title, sizeof setup->title, system_file_value(file, "system").data);
+        setup->is_built_in = file->builtin != NULL;
         take_configuration(file, setup);
         if (!programs_are_service(programs))
             take_remedies(file, setup);

@@ -1,0 +1,46 @@
+#!/bin/bash
+# no-pass.sh COMMAND LEADERS [WAYS]: gives no-election.sh to `survey` or `test` in each way in, or in those that match a pattern.
+# It prints for each whether it has been turned down, and for one of the right reasons.
+export LEADERS=$2
+it=$PWD/tests/systems/no-election.sh store="--store tests/systems/idle-store.sh" folder=$1-$2
+mkdir "$folder"
+sed '1a # system: No election' "$it" > "$folder/file"
+chmod +x "$folder/file"
+
+ways() {
+    cat << END
+json         -- $it json
+json-terms   -- $it json-terms
+state        --state '$it state' -- $it start
+client       --state '$it state' --client $it -- $it start
+file         -- $folder/file
+app          --app 'while echo served; do sleep 0.2; done' --works served -- $folder/file
+works        --works token -- $it works
+begins       --begins elected --ends deposed -- $it begins
+store-works  $store --works token -- $it works
+store-begins $store --begins elected --ends deposed -- $it begins
+store-token  $store --works 'token (?P<token>\d+)' -- $it works
+store-job    $store --works 'job (?P<job>\d+)' --every 1s -- $it jobs
+END
+}
+
+case $LEADERS in
+ABC) reasons='split brain|same term|one leader|at once|token|job' ;;
+A) reasons='took over|no leader within|expectation|no run came to a verdict' ;;
+*) reasons='no node leads|no line|no leader|not recover|expectation' ;;
+esac
+
+try() {
+    local options='--only kill --set fault-time=1s,failover=1s,patience=15s'
+    [ "$1" = survey ] || options='--seed 1 --set shrink=no,failover=1s,patience=15s'
+    [[ $1$2 != testjson* ]] || options='--seeds 1..3 --set shrink=no'
+
+    eval "ringleader $1 -q -n 3 -j 1 --keep $folder/$2 $options $3" > "$folder/$2.said" 2>&1 < /dev/null
+    if [[ $? = [123] ]] && grep -qE "^(FAIL|OPEN|ERROR).*($reasons)|for a JSON node there is" "$folder/$2.said"; then
+        echo "$2"
+    else
+        echo "NOT $2: $(grep -E '^(PASS|FAIL|OPEN|ERROR|ringleader)' "$folder/$2.said" | tail -n 1)"
+    fi
+}
+
+ways | grep -E "^(${3:-.*}) " | while read -r name way; do try "$1" "$name" "$way" & done | sort | paste -s -d ' '
