@@ -28,6 +28,7 @@ enum {
     REVIVE_WITHIN_HOPS = 8,
     TAKEOVER_TENTHS = 20, /* for so long another leader is waited for */
     LONGER_TENTHS = 15,
+    SLOW_ELECTION_TENTHS = 40,
     STEADY_RENEWALS = 2, /* after which a leader is taken to stay, unless it is struck */
     TURNS_TAIL_TENTHS = 3,
     EPISODES_TAIL_TENTHS = 15,
@@ -115,9 +116,12 @@ static void await_turn(struct aim *self, int64_t now_us) {
     self->is_watching = fault->moment != MOMENT_FAILOVER && fault->moment != MOMENT_RETURN;
 
     if (fault->moment == MOMENT_SETTLED) {
-        /* If no leader comes in that time, the run has failed. */
+        /* If no leader comes in that time, the run has failed.  But on a slow network none is due.
+         */
+        const int64_t wait_us =
+            self->is_slow ? tenths_us(self, SLOW_ELECTION_TENTHS) : plan_recovery_us(self->plan);
         self->watch_us = free_us;
-        self->strike_us = free_us + plan_recovery_us(self->plan) + delay_us;
+        self->strike_us = free_us + wait_us + delay_us;
     } else if (fault->moment == MOMENT_FAILOVER) {
         self->strike_us = now_us + 1 + delay_us;
     } else if (fault->moment == MOMENT_TAKEOVER) {
@@ -225,6 +229,7 @@ static void begin_fault(struct aim *self, const struct aimed_fault *fault,
     if (fault->form->family == FAMILY_WIPE && self->has_wiped)
         return;
     self->has_wiped |= fault->form->family == FAMILY_WIPE;
+    self->is_slow |= fault->form->family == FAMILY_LATENCY;
 
     const struct node_set target = target_of(self, fault, context);
     const struct short_text names = short_set(target);

@@ -51,6 +51,7 @@ struct aim {
     int64_t revive_us[NODES_MAX]; /* of one that has died in an answer, or TIME_NEVER */
     int commands_left;
     bool has_wiped;
+    bool is_slow; /* the network, until the faults end */
 };
 
 /* Begins the run of a plan whose faults are to be aimed.  `state` is that of the run, and need not

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 
 #include "bench/faults/fault_plan.h"
-#include "bench/faults/waiver.h"
 #include "bench/test/scenarios.h"
 #include "bench/test/simulated.h"
 #include "bench/test/trial.h"
@@ -18,6 +17,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/scenario.h"
+#include "core/scenario/waiver.h"
 #include "core/trace/header.h"
 #include "runtime/io/version.h"
 #include "runtime/program/pool.h"

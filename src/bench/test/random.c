@@ -8,7 +8,6 @@
 
 #include "bench/faults/fault_plan.h"
 #include "bench/faults/sometimes.h"
-#include "bench/faults/waiver.h"
 #include "bench/test/failed_seed.h"
 #include "bench/test/profile.h"
 #include "bench/test/search.h"
@@ -23,6 +22,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/judge/verdict.h"
+#include "core/scenario/waiver.h"
 #include "core/tell/words.h"
 #include "core/trace/survives.h"
 #include "runtime/io/interrupt.h"

@@ -3,7 +3,6 @@
 
 #include <stdlib.h>
 
-#include "bench/faults/waiver.h"
 #include "bench/test/search.h"
 #include "bench/test/simulated.h"
 #include "campaign/campaign.h"
@@ -18,6 +17,7 @@
 #include "core/scenario/scenario.h"
 #include "core/scenario/setting.h"
 #include "core/scenario/statement.h"
+#include "core/scenario/waiver.h"
 #include "core/trace/header.h"
 #include "core/trace/survives.h"
 #include "runtime/session/setup.h"

@@ -3,7 +3,6 @@
 #include "bench/test/test_results.h"
 
 #include "bench/faults/sometimes.h"
-#include "bench/faults/waiver.h"
 #include "bench/test/failed_seed.h"
 #include "bench/test/scenarios.h"
 #include "bench/test/search.h"
@@ -14,6 +13,7 @@
 #include "campaign/results.h"
 #include "core/base/text.h"
 #include "core/judge/verdict.h"
+#include "core/scenario/waiver.h"
 #include "core/trace/property.h"
 #include "core/trace/summary.h"
 #include "core/trace/survives.h"

@@ -1,5 +1,5 @@
 /* Faults are told by their statements, so a new form or scenario needs no word of its own. */
-#include "bench/faults/waiver.h"
+#include "core/scenario/waiver.h"
 
 #include <string.h>
 
