@@ -46,7 +46,7 @@ static int make_header(const struct options *options, struct trace_header *out) 
     if (!systems_meant(&options->settings.programs))
         return setup_refuse(
             "survey: expected a real system (ringleader list systems), a server with --works "
-            "PATTERN or --state COMMAND (ringleader help systems), or a service with --store "
+            "PATTERN or --state COMMAND (ringleader help embedded), or a service with --store "
             "(ringleader help locks); for a JSON node there is `ringleader test`");
 
     struct diagnostics wrong;
@@ -121,7 +121,8 @@ const struct subcommand cmd_survey = {
     .summary = "measure what each fault costs a real system or your service",
     .options = { survey_options },
     .settings = SETTING_BIT(NODES) | SETTING_BIT(MAX_DOWNTIME) | SETTING_BIT(VOTERS) |
-                SETTING_BIT(OVERLAP) | SETTINGS_OF_SUBJECTS,
+                SETTING_BIT(OVERLAP) | SETTING_BIT(RECOVER) | SETTING_BIT(NAMES) |
+                SETTINGS_OF_SUBJECTS,
     .takes_program = true,
     .has_verdict = true,
     .main = survey_main,
