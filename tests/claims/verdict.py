@@ -189,9 +189,9 @@ def term_complaints(measures):
         if measures.longest_us(lingers) > limit_us + 1:
             yield from require(violates(measures, "L1") or violates(measures, "S2"), f"{old} lingers beyond --recover")
 
-    may_forget = world.header.get("no_durable_terms") or any(command.word in ("wipe", "disk", "call") for command in world.commands)
+    may_forget = world.header.get("no_durable_terms") or any(command.word in ("wipe", "disk", "call", "shutdown") for command in world.commands)
     for name in () if may_forget else world.names:
-        reports = [event for event in world.of("role", "stop", node=name) if world.subject == "program" or event.get("term") != 0]
+        reports = list(world.of("role", "stop", node=name))
         kept = 0
         for event, following in zip(reports, reports[1:] + reports[-1:]):
             if isinstance(event.get("term"), int) and event.get("role") not in (None, "starting", "unknown"):

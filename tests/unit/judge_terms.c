@@ -121,9 +121,11 @@ TEST(a_polled_term_may_be_lost_before_it_has_reached_the_disk) {
                  "7001 B is follower in term 4 => S3\n");
 }
 
-TEST(a_polled_follower_may_report_zero_while_it_shuts_down_but_not_after_its_restart) {
+TEST(a_polled_node_may_report_zero_only_while_it_shuts_down) {
     begin(&subject_system, &usual);
-    STORY(judge, "1 B is follower in term 0\n"
+    STORY(judge, "1 shutdown B\n"
+                 "2 B is follower in term 0\n"
+                 "3 C is follower in term 0 => S3\n"
                  "2000 B stops\n"
                  "3000 B starts\n"
                  "3001 B is follower in term 0 => S3\n");

@@ -130,11 +130,13 @@ static void judge_leader(struct monitor *monitor, uint8_t leader, uint32_t term)
     }
 }
 
-/* Does the node's last report tell its present state? */
+/* Does the node's last report tell its present state?  A poll that meets a library which is
+ * shutting down may get an empty status. */
 static bool is_answering(const struct state *state, uint8_t node) {
     const char *role = state->node[node].role_name;
     return !state->subject->is_polled ||
            (set_has(set_minus(state_awake(state), state->partly_down), node) &&
+            state->node[node].stop_cause != STOP_SHUTDOWN &&
             !text_equal(role, ROLE_NAME_STARTING) && !text_equal(role, ROLE_NAME_UNKNOWN));
 }
 
@@ -208,10 +210,6 @@ static void report_fall(struct monitor *monitor, const struct event *event) {
 static void judge_term(struct monitor *monitor, const struct event *event) {
     struct judged_program *node = &monitor->programs.node[event->node];
     const bool is_polled = monitor->state.subject->is_polled;
-    /* A poll that meets a library which is shutting down may get an empty status. */
-    if (is_polled && event->term == 0 && event->role == ROLE_FOLLOWER && !node->restarted)
-        return;
-
     if (term_is_newer(node->kept_term, event->term)) {
         report_fall(monitor, event);
         node->kept_term = event->term;
