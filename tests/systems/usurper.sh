@@ -5,7 +5,8 @@
 #
 # A leads in term 5, and never steps down.  Once B has been restarted, it leads in TERM, and takes
 # all writes, unless A is `stubborn` and goes on taking those of its own client.
-# With the verb `node` it speaks the node protocol; the other verbs are those of a system.
+# With the verb `node` it speaks the node protocol, and with `work` it prints a line where it would
+# take a write.  The other verbs are those of a system.
 
 # take_role HAS_RESTARTED
 take_role() {
@@ -32,6 +33,11 @@ state)
     : > "$NODE_DIR/ran"
     : > "$SHARED_DIR/$role-$NODE"
     while echo "$role $term"; do sleep 0.2; done ;;
+work)
+    while sleep 0.2; do
+        if [ -e "$SHARED_DIR/leader-B" ]; then worker=B; else worker=A; fi
+        if [ "$NODE" = $worker ] || [ "$NODE $3" = 'A stubborn' ]; then echo working; fi
+    done ;;
 write)
     while read -r number; do
         echo "$number" >> "$SHARED_DIR/numbers"
