@@ -825,7 +825,7 @@ def reads_are_stale(line):
 BREACHES = {
     "term has 2 leaders": "S1", "overlap too long": "S2", "wrong vote or term": "S3", "lease lacks votes": "S4",
     "lease is too long": "S5", "follows non-leader": "S6", "impossible message": "S7", "fencing failed": "S8",
-    "no leader in time": "L1", "first leader late": "L2", "leader disturbed": "L3", "outage is too long": "O1",
+    "recovery too slow": "L1", "first leader late": "L2", "leader disturbed": "L3", "outage is too long": "O1",
     "reads are stale": "R1", "two nodes have led in one term": "S1",
 }
 

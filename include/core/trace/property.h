@@ -43,7 +43,7 @@ enum {
     X(S8, "fencing", "fencing", "fencing failed",                                                  \
       "a write shows its lease's term; accepted terms never fall, and each has one leader",        \
       IS_SAFETY | FOR_CHECK)                                                                       \
-    X(L1, "recovery", "recovery", "no leader in time",                                             \
+    X(L1, "recovery", "recovery", "recovery too slow",                                             \
       "once faults stop, a connected quorum agrees on a leader in time",                           \
       IS_LIVENESS | NEEDS_QUORUM)                                                                  \
     X(L2, "first-election", "first election", "first leader late",                                 \

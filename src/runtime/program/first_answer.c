@@ -12,7 +12,7 @@
 
 #define WAY_FOR_SERVERS                                                                            \
     "\nIt was run as a JSON node (ringleader help nodes). A server that uses the network itself "  \
-    "needs --works PATTERN or --state COMMAND (ringleader help systems)."
+    "needs --works PATTERN or --state COMMAND (ringleader help embedded)."
 
 enum { WORDS_BYTES = 230, BRIEF_WORDS_BYTES = 100 }; /* they leave space for the advice */
 

@@ -158,7 +158,7 @@ static enum err add_group(struct system_setup *setup, enum work_kind kind, const
         return err_describe(info, ERR_USAGE,
                             "%s has a group `%s`, but a name must be `lock` (which of several "
                             "locks), `job` (what is to be done once) or `token` (a fencing token, "
-                            "which rises with each holder); write any other group as (...)",
+                            "which rises with each takeover); write any other group as (...)",
                             patterns_option(kind), name);
     if (kind == WORK_ENDS && !*is_given)
         return err_describe(

@@ -21,7 +21,7 @@ const struct property_info system_properties[] = {
 
 const struct property_info work_properties[] = {
     { "T1", "rising-tokens", "rising tokens", "token did not rise",
-      "with a group `token`: a new holder's fencing token is higher than all before it",
+      "with a group `token`: a new leader's fencing token is higher than all before it",
       IS_SAFETY | ON_REQUEST, judge_tokens },
     { "J1", "at-most-once", "at most once", "a job is repeated",
       "with a group `job`: no job of a service is finished twice",
