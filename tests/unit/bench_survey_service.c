@@ -11,6 +11,7 @@
  * for the store, `exits`, `ends` for a line of --ends, and for the store `starts` and `leads`.
  * A copy that `counts` has the fencing token 1 in its lines.
  * With `every`, a copy that works finishes one job in each period, and none while it `skips`.
+ * With `belief`, a copy that `ticks` begins a job every 20 s, and ends it 0.1 s later.
  * A node that is shut down stops at once, unless it `lingers`.
  * Without a node, a word sets an option or what earlier rows have shown: `for 8`, `lease 5`. */
 #include <stdio.h>
@@ -140,10 +141,13 @@ static void run_copy(uint8_t node) {
     const struct work *work = &system_state(&monitor.state)->work;
     const bool waits = fact_now(node, "waits") != NULL;
     const bool limps = fact_now(node, "limps") != NULL && now_us / TICK_US % 20 == 0;
-    const bool works = (node == 0 && now_us <= READY_US) || fact_now(node, "works") != NULL ||
-                       limps || fact_now(node, "succeeds") != NULL;
+    const bool works = (node == 0 && now_us <= READY_US && !work->is_belief) ||
+                       fact_now(node, "works") != NULL || limps ||
+                       fact_now(node, "succeeds") != NULL;
     if (works && is_job_due() && fact_now(node, "skips") == NULL)
         print_line(node, SYSTEM_EVENT_WORK, WORK_PIECE);
+    if (fact_now(node, "ticks") != NULL && now_us / TICK_US % 200 < 2)
+        print_line(node, SYSTEM_EVENT_WORK, now_us / TICK_US % 2 == 0 ? WORK_BEGINS : WORK_ENDS);
     if (begins_now(node, "ends"))
         print_line(node, SYSTEM_EVENT_WORK, WORK_ENDS);
     if (begins_now(node, "exits"))
@@ -274,6 +278,8 @@ static void read_setting(const char *word, int64_t us) {
         { "overlap", &header.programs.overlap_us },
     };
 
+    if (text_equal(word, "belief"))
+        system_setup(&header)->works[0] = '\0';
     loses_writes |= text_equal(word, "loses");
     is_busy |= text_equal(word, "busy");
     touches_nothing |= text_equal(word, "void");
@@ -724,7 +730,17 @@ TEST(a_lock_that_moves_without_a_fault_is_told_with_its_rhythm) {
           "PASS; the lock moved 3 times without any fault\n");
 }
 
+TEST(moves_without_an_overlap_say_nothing_about_the_renewal) {
+    STORY(says, "no-fault: A works 0..5, B works 6..11, C works 12..17, A works 18..23 => FAIL: "
+                "the lock moved every 6.0 s: the work stopped for at least 70.0 s\n");
+}
+
 /* ---- scheduled jobs ---- */
+
+TEST(short_jobs_without_a_lock_fail_before_their_overlaps_add_up) {
+    STORY(says, "no-fault: belief, A ticks 0, B ticks 0 => FAIL: most of the work was "
+                "done by several copies at once\n");
+}
 
 TEST(a_scheduled_service_is_watched_until_its_next_job) {
     STORY(lengths, "crash: every 60, B works 100, C succeeds 0       => 68 52 68\n"

@@ -555,6 +555,17 @@ TEST(a_copy_that_takes_the_work_over_with_an_old_token_fails) {
                    "used token 6\n");
 }
 
+TEST(copies_that_take_turns_need_a_new_token_for_each) {
+    begin_service(true, 0);
+    STORY(service, "A begins 0 =1\nA ends 300\nB begins 2000 =2\nB ends 2300\n"
+                   "A begins 4000 =1\nA ends 4300\nB begins 6000 =2\nB ends 6300\n"
+                   "violations 7000\n"
+                   "A begins 8000 =1\nA ends 8300\n"
+                   "violations 9000 => 8000 rising tokens: A took over with token 1 [...]\n"
+                   "A faults 3500\n"
+                   "violations 9000\n");
+}
+
 static bool needs_fencing(void) {
     const struct work *work = &system_state(&monitor.state)->work;
     play(MS(30000));

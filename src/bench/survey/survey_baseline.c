@@ -16,6 +16,12 @@ static bool has_rhythm(const struct trial_moves *moves) {
     return moves->count >= RHYTHM_MOVES_LEAST && moves->longest_us <= moves->shortest_us * 3 / 2;
 }
 
+/* Has the lock been taken, again and again, from a holder that went on running and working? */
+static bool shows_expiry(const struct service_trial *trial) {
+    return trial->failure == TRIAL_SPLIT_BRAIN && has_rhythm(&trial->moves) &&
+           trial->moves.shortest_us > work_idle_us(&trial->work, 0);
+}
+
 static void add_moves(const struct trial_moves *moves, struct text *out) {
     if (has_rhythm(moves))
         text_addf(out, "the lock moved every %s",
@@ -31,6 +37,8 @@ static void describe_pass(const struct service_trial *trial, struct advice *out)
         text_add(&out->remarks, " without any fault\n");
     }
 
+    if (trial->summary.split_brain_us > 0)
+        text_add(&out->remarks, "copies worked at once without any fault, but within --overlap\n");
     if (quiet_us < TRIAL_QUIET_US)
         text_addf(&out->remarks, "the copies were left alone for only %s (--set fault-time)\n",
                   summary_time(quiet_us).data);
@@ -56,13 +64,15 @@ static void describe_early_failure(const struct service_trial *trial, const char
     if (trial->failure == TRIAL_NOBODY_WORKS)
         text_addf(&out->reason, "the work stopped for at least %s",
                   summary_time(trial->down_us).data);
+    else if (trial->failure == TRIAL_NO_LOCK)
+        text_add(&out->reason, "most of the work was done by several copies at once");
     else
         text_add(&out->reason, verdict);
 
     if (trial->restarted != NODE_NONE)
         text_addf(&out->reason, " when the waiting copy %s had been restarted",
                   node_name(trial->restarted));
-    else if (has_rhythm(&trial->moves))
+    else if (shows_expiry(trial))
         text_add(&out->remedies, "see that the holder's renewal extends the lease\n");
 }
 

@@ -288,9 +288,7 @@ static void note_caveats(struct results *results, const struct campaign_run *run
         text_add(&note, verdict_caveat(&run->result.verdict));
 
     text_add_char(&note, '\n');
-    work_describe_turns(work, &note);
-    if (work->groups.has_job && work->every_us == 0)
-        text_add(&note, "To find skipped jobs, too, give --every.");
+    jobs_describe_caveat(&system_state(&run->result.account)->jobs, work, &note);
     results_add_lines(results, &results->notes, note.data);
 }
 

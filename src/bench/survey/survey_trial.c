@@ -31,11 +31,10 @@
 #define SPLIT_MOST_US (30 * US_PER_S)      /* a split brain that lasts is watched no longer */
 #define SHUTDOWN_MOST_US (30 * US_PER_S)   /* then a node that has not stopped is killed */
 #define TCP_PAUSE_MOST_US (120 * US_PER_S) /* between two tries to send the same data */
-#define JOB_WATCH_MOST_US                                                                          \
-    (5 * US_PER_S) /* two copies begin the same job at about the same time                         \
-                    */
+#define JOB_WATCH_MOST_US (5 * US_PER_S)   /* two copies begin the same job within this time */
 enum {
     QUIET_PERIODS = 3,   /* the row without a fault sees at least so many jobs */
+    OVERLAPS_LEAST = 2,  /* so many are no accident of the start */
     TAKEOVER_FACTOR = 4, /* a takeover may take so many times as long as an earlier one */
     SLOW_FACTOR = 4,     /* an old holder that works on slowly is watched so many times as long */
 };
@@ -104,8 +103,12 @@ static int64_t idle_us(const struct work *work) {
  */
 static int64_t watch_us(const struct monitor *monitor) {
     const struct work *work = &system_state(&monitor->state)->work;
-    const int64_t lines_us =
-        work_is_scheduled(work) ? time_min(idle_us(work), JOB_WATCH_MOST_US) : 2 * idle_us(work);
+    int64_t lines_us = 2 * idle_us(work);
+    if (work_is_scheduled(work))
+        lines_us = time_min(idle_us(work), JOB_WATCH_MOST_US);
+    else if (work_has_breaks(work, 0))
+        lines_us = idle_us(work) / 2; /* until the next job */
+
     return monitor->header.programs.overlap_us + lines_us + MARGIN_US;
 }
 
@@ -306,6 +309,21 @@ static void follow_moves(struct trial_moves *self, const struct work *work) {
     self->holder = holder;
 }
 
+/* Short jobs that nothing keeps apart would take hours to add up to the default of --overlap. */
+static bool lacks_lock(const struct monitor *monitor) {
+    const struct work *work = &system_state(&monitor->state)->work;
+    if (!work->is_belief || work->overlap_count < OVERLAPS_LEAST ||
+        monitor->header.programs.overlap_us > WORK_OVERLAP_US)
+        return false;
+
+    for (uint8_t i = 0; i < work->lock_count; i++) {
+        if (work->lock[i].split_us > work->lock[i].busy_us / 2)
+            return true;
+    }
+
+    return false;
+}
+
 static const char *while_left_alone(struct service_trial *self, const struct monitor *monitor,
                                     int64_t now_us) {
     const struct work *work = &system_state(&monitor->state)->work;
@@ -318,6 +336,8 @@ static const char *while_left_alone(struct service_trial *self, const struct mon
         return "";
     if (has_violation(monitor))
         return finish(self, TRIAL_PASSES, monitor, now_us);
+    if (lacks_lock(monitor))
+        return finish(self, TRIAL_NO_LOCK, monitor, now_us);
 
     /* A copy that starts afresh would end the outage, and so hide it. */
     const struct work_cost cost = work_cost(work, now_us);
@@ -684,6 +704,8 @@ void trial_add_met_expectation(const struct service_trial *self, struct text *ou
 
 void trial_add_missed_expectation(const struct service_trial *self, const char *old_holder,
                                   struct text *out) {
+    if (self->failure == TRIAL_NO_LOCK)
+        text_add(out, "expect no split brain");
     if (!self->lacks_worker)
         return;
 

@@ -28,6 +28,7 @@
 #include "core/trace/property.h"
 #include "core/trace/summary.h"
 #include "systems/subject/session/machine_probe.h"
+#include "systems/subject/trace/job_words.h"
 #include "systems/subject/trace/state.h"
 
 enum {
@@ -291,6 +292,13 @@ static void count_mishaps(int64_t *total, const struct run_result *result) {
     total[TOTAL_APP_OUTAGE_US] = time_max(total[TOTAL_APP_OUTAGE_US], own->app.worst.length_us);
 }
 
+static void note_unchecked_jobs(struct results *results, const struct run_result *result) {
+    const struct system_state *own = system_state(&result->account);
+    struct text caveat = text_local(REMARKS_BYTES);
+    jobs_describe_caveat(&own->jobs, &own->work, &caveat);
+    results_add_lines(results, &results->notes, caveat.data);
+}
+
 static void take_seed(struct cluster_search *self, struct campaign_run *run) {
     struct results *results = &self->reporter->results;
     const struct verdict *verdict = &run->result.verdict;
@@ -309,6 +317,7 @@ static void take_seed(struct cluster_search *self, struct campaign_run *run) {
     if (verdict->exit == EXIT_HOLDS) {
         results->total[TOTAL_CLUSTERS_PASSED]++;
         results->total[TOTAL_CLUSTERS_NOT_REJOINED] += trial_of(run)->has_lost_node;
+        note_unchecked_jobs(results, &run->result);
     } else {
         count_open(results, run);
     }

@@ -3,6 +3,7 @@
 
 #include "core/base/text.h"
 #include "systems/subject/trace/jobs.h"
+#include "systems/subject/trace/work.h"
 
 /* Writes "the job `17` was finished twice, by A and B". */
 void job_repeat_describe(const struct job_repeat *self, struct text *out);
@@ -12,5 +13,7 @@ void job_skip_describe(const struct job_skip *self, struct text *out);
 struct job_id job_skip_first(const struct job_skip *self);
 /* Writes a line for each repeated job and each skip, up to a few of either. */
 void jobs_describe(const struct jobs *self, struct text *out);
-/* Writes in whole sentences how many jobs were checked, and what was not looked for. */
+/* Writes in whole sentences how many jobs were checked. */
 void jobs_describe_measure(const struct jobs *self, struct text *out);
+/* Writes in whole sentences what the patterns and options keep from being seen, if anything. */
+void jobs_describe_caveat(const struct jobs *self, const struct work *work, struct text *out);

@@ -40,7 +40,7 @@ struct job_skip {
     uint8_t lock;
     uint8_t excuse;         /* enum excuse_kind */
     bool goes_on;           /* no job has begun since these periods */
-    bool may_run;           /* the unfinished job was only overtaken */
+    bool may_run;           /* the unfinished job has only outlasted a later one */
     uint32_t failure;       /* numbers those that have failed the run, from 1; else 0 */
     int64_t periods;        /* 0: it is an unfinished job */
     int64_t count;          /* of the jobs that have not been caught up */
@@ -60,9 +60,10 @@ struct job_schedule {
 struct jobs {
     int64_t every_us; /* 0: skipped jobs are not looked for */
     int64_t grace_us; /* how long a service that runs has to catch up, or to get over a fault */
+    int64_t ready_us; /* no job is missed before all copies have started; TIME_NEVER until then */
     int64_t now_us;   /* all is decided up to here */
-    int64_t finished, repeated,
-        skipped; /* different jobs; skipped ones have failed or are excused */
+    int64_t finished, repeated;                /* different jobs */
+    int64_t skipped;                           /* those that have failed or are excused */
     struct job_repeat repeat[JOB_REPEATS_MAX]; /* the first ones */
     struct job_skip first_failure;             /* its count is 0 if there is none */
     uint32_t failures;

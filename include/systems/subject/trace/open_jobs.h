@@ -15,7 +15,7 @@ struct open_job {
     int64_t broken_us; /* when it was broken off; TIME_NEVER: it runs */
     bool is_overtaken; /* its copy has finished a later one, and may have given this one up */
     bool is_done;      /* another run of it was finished */
-    uint32_t doubt;    /* numbers those that were broken off or overtaken while not done; else 0 */
+    uint32_t doubt;    /* numbers those that were broken off or outlasted a later one; else 0 */
     uint8_t lock, node;
 };
 

@@ -80,6 +80,7 @@ struct work_lock {
     int64_t usual_gap_us; /* the longest gap, or time from one such line to the next; or --every */
 
     int64_t downtime_us, split_us;
+    int64_t busy_us;               /* with --begins: the time in which any copy has worked */
     struct work_gap longest, last; /* of those that have ended */
     struct work_overlap overlap;   /* the latest */
     struct overlap_sum sum;        /* that it belongs to */
@@ -189,7 +190,5 @@ bool work_needs_fencing(const struct work *self, const struct work_overlap *over
     "resource refuse old ones."
 /* Writes in a sentence whether work or belief was judged, and how. */
 void work_describe_measure(const struct work *self, struct text *out);
-/* Advises a group `job` in a whole sentence, if copies have taken turns without one. */
-void work_describe_turns(const struct work *self, struct text *out);
 /* Writes what an event of the kinds WORK, EXIT and UNANSWERED says. */
 void work_describe_event(const struct event *event, struct text *out);

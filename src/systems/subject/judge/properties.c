@@ -27,8 +27,8 @@ const struct property_info work_properties[] = {
       "with a group `job`: no job of a service is finished twice",
       IS_SAFETY | ON_REQUEST | GUARDS_DATA, judge_repeated_jobs },
     { "J2", "at-least-once", "at least once", "a job is skipped",
-      "with that and --every: each period has its job, unless a fault excuses it", ON_REQUEST,
-      judge_skipped_jobs },
+      "with that and --every: each period has its job, unless a fault excuses it",
+      ON_REQUEST | GUARDS_DATA, judge_skipped_jobs },
     { 0 },
 };
 

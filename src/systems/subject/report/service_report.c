@@ -283,7 +283,8 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
 }
 
 static void explain(const struct ended_run *run, struct text *out) {
-    work_describe_turns(work_of(run), out);
+    const struct system_state *state = run->own_state;
+    jobs_describe_caveat(&state->jobs, &state->work, out);
 }
 
 /* Tokens are strings, since not every reader of JSON has numbers of 64 bits. */

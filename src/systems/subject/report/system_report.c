@@ -29,6 +29,7 @@
 #include "systems/subject/session/settings.h"
 #include "systems/subject/trace/client_summary.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/job_words.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/report/configuration_report.h"
@@ -306,8 +307,11 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
         describe_clients(run->summary, details != NULL, remarks);
 
     const struct system_state *state = run->own_state;
-    if (state->has_work)
+    if (state->has_work) {
         service_report_describe_work(run, remarks);
+        text_add_char(remarks, '\n');
+        jobs_describe_caveat(&state->jobs, &state->work, remarks);
+    }
 
     if (details != NULL && writes->acknowledged > 0) {
         text_add(details, "writes: ");

@@ -9,7 +9,10 @@
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/work.h"
 
-enum { SKIP_LINES_MAX = 5 };
+enum {
+    SKIP_LINES_MAX = 5,
+    TURNS_LEAST = 2, /* so many changes of the worker are no accident of the start */
+};
 
 void job_repeat_describe(const struct job_repeat *self, struct text *out) {
     text_addf(out, "the job `%s`", self->job.name);
@@ -81,6 +84,36 @@ void jobs_describe_measure(const struct jobs *self, struct text *out) {
               self->finished == 1 ? "was" : "were");
     if (self->finished > JOBS_REMEMBERED)
         text_addf(out, " Each was compared with the last %s.", short_count(JOBS_REMEMBERED).data);
-    if (self->every_us == 0)
-        text_add(out, " To find skipped ones, too, give --every.");
+}
+
+static void advise_group(const struct work *work, struct text *out) {
+    bool takes_turns = false;
+    for (uint8_t i = 0; i < work->lock_count && !work->is_election; i++)
+        takes_turns |= work->lock[i].turns >= TURNS_LEAST;
+
+    if (takes_turns || work->every_us > 0 || (!work->is_election && work_has_breaks(work, 0)))
+        text_addf(out,
+                  "%s give %s a group `job`, as in 'tick (?P<job>\\d+)', to check that each is "
+                  "done once.",
+                  takes_turns ? "The copies take turns. If they share out jobs,"
+                              : "Jobs were not counted:",
+                  work->is_belief ? "--begins and --ends" : "--works");
+}
+
+static bool has_surplus(const struct jobs *self, const struct work *work) {
+    int64_t periods = 0;
+    for (uint8_t i = 0; i < work->lock_count; i++)
+        periods += (self->now_us - work->lock[i].first_us) / self->every_us + 2;
+    return self->finished > periods + periods / 4;
+}
+
+void jobs_describe_caveat(const struct jobs *self, const struct work *work, struct text *out) {
+    if (!work->groups.has_job)
+        advise_group(work, out);
+    else if (self->every_us == 0)
+        text_add(out, "To find skipped jobs, too, give --every.");
+    else if (has_surplus(self, work))
+        text_add(out, "There were more jobs than periods, which can hide repeated and skipped "
+                      "ones. A job must have the same name on every copy, and each schedule its "
+                      "own value of a group `lock`.");
 }

@@ -35,6 +35,7 @@ void jobs_init(struct jobs *self, const struct trace_header *header) {
     const struct system_setup *setup = system_setup(header);
     memset(self, 0, sizeof *self);
     self->every_us = setup->groups.has_job ? setup->every_us : 0;
+    self->ready_us = TIME_NEVER;
     self->grace_us = header->elect.timers.vote_timeout_us;
     for (int lock = 0; lock < WORK_LOCKS_MAX; lock++)
         self->schedule[lock].due_us = TIME_NEVER;
@@ -163,22 +164,33 @@ static struct job_skip *skip_for(struct jobs *self, uint8_t lock, enum excuse_ki
                                              .stamp = schedule->stamp });
 }
 
+/* Moves a schedule past the periods that begin by until_us, and returns their number. */
+static int64_t pass_periods(const struct jobs *self, struct job_schedule *schedule,
+                            int64_t until_us) {
+    if (until_us < schedule->due_us)
+        return 0;
+
+    const int64_t periods = (until_us - schedule->due_us) / self->every_us + 1;
+    schedule->due_us += periods * self->every_us;
+    schedule->stamp.time_us += periods * self->every_us;
+    return periods;
+}
+
 /* The jobs that are due up to until_us have not come. */
 static void miss_until(struct jobs *self, uint8_t lock, int64_t until_us) {
     struct job_schedule *schedule = &self->schedule[lock];
     const struct job_excuse excuse = job_holder_excuse(&schedule->holder, &self->faults);
     const int64_t excused_us = excused_until_us(self, schedule, excuse);
 
+    (void)pass_periods(self, schedule, time_min(until_us, self->ready_us));
     while (schedule->due_us <= until_us) {
         const bool is_excused = schedule->due_us <= excused_us;
         const int64_t last_us = is_excused ? time_min(until_us, excused_us) : until_us;
-        const int64_t periods = (last_us - schedule->due_us) / self->every_us + 1;
         struct job_skip *skip = skip_for(self, lock, is_excused ? excuse.kind : EXCUSE_NONE);
+        const int64_t periods = pass_periods(self, schedule, last_us);
 
         skip->periods += periods;
         change_count(self, skip, periods);
-        schedule->due_us += periods * self->every_us;
-        schedule->stamp.time_us += periods * self->every_us;
     }
 }
 
@@ -375,6 +387,7 @@ void jobs_event(struct jobs *self, const struct state *state, const struct event
     if (self->every_us == 0)
         return;
 
+    self->ready_us = work->ready_us;
     if (names_job(event))
         on_line(self, work_find_lock(work, event->own_name), event);
     pass_time(self, event->t_us - WORK_LAG_US);

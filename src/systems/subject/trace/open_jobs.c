@@ -51,8 +51,8 @@ void open_jobs_finish(struct open_jobs *self, uint8_t lock, uint8_t node, const 
     for (int i = 0; i < self->count; i++) {
         struct open_job *job = &self->job[i];
         job->is_done |= job->lock == lock && text_equal(job->name, name);
-        if (i < at && is_of(job, lock, node)) {
-            job->is_overtaken = true;
+        if (i < at && job->lock == lock) {
+            job->is_overtaken |= job->node == node;
             doubt(self, job);
         }
     }

@@ -72,6 +72,13 @@ static bool can_be_late(const struct token_lock *lock, uint8_t node, uint64_t to
     return token > copy->floor && token < lock->highest;
 }
 
+/* Does a copy that no fault has held up end its late work, and begin anew with the same token? */
+static bool reuses_old_token(const struct token_copy *copy, const struct work *work, uint8_t node,
+                             uint64_t token) {
+    return work->is_belief && work->fault_us == 0 && copy->is_late && token == copy->token &&
+           work->copy[node].told_us > copy->line_us;
+}
+
 static void take_highest(struct token_lock *lock, uint8_t node, uint64_t token, int64_t t_us) {
     for (uint8_t i = 0; i < NODES_MAX && !lock->has_token; i++)
         lock->copy[i].floor = token;
@@ -135,7 +142,8 @@ static void on_token(struct tokens *self, const struct work *work, uint8_t numbe
         return;
 
     const bool is_same_process = copy->has_token && copy->line_us >= process->started_us;
-    const bool is_wrong = !can_be_late(lock, node, token, is_same_process);
+    const bool is_wrong = !can_be_late(lock, node, token, is_same_process) ||
+                          reuses_old_token(copy, work, node, token);
     const int64_t idle_us = work_idle_us(work, number);
     if (!is_same_process || t_us - copy->line_us > idle_us) {
         copy->has_returned = t_us - idle_us > process->resumed_us;

@@ -28,7 +28,6 @@
     (15 * US_PER_S) /* so long, what looked like a lock may turn out to be a job */
 enum {
     LEARN_GAPS = 2,
-    TURNS_LEAST = 2,  /* so many changes of the worker are no accident of the start */
     ALIKE_FACTOR = 3, /* two gaps are a rhythm if neither is more than so many times the other */
 };
 
@@ -297,9 +296,13 @@ static void on_piece(struct work *self, struct work_lock *lock, uint8_t node, in
 /* Sums up the time until t_us, in which the same copies have believed that they may work. */
 static void pass_time(const struct work *self, struct work_lock *lock, int64_t t_us) {
     const struct node_set working = believers(self, lock);
-    lock->clock_us = time_max(lock->clock_us, t_us);
-    if (!set_is_empty(working))
-        lock->last_us = lock->clock_us;
+    const int64_t before_us = lock->clock_us;
+    lock->clock_us = time_max(before_us, t_us);
+    if (set_is_empty(working))
+        return;
+
+    lock->last_us = lock->clock_us;
+    lock->busy_us += lock->clock_us - before_us;
     if (!set_is_empty(rivals(self, lock)))
         extend_overlap(self, lock, lock->overlap.until_us, lock->clock_us);
 }
@@ -810,18 +813,6 @@ void work_describe_measure(const struct work *self, struct text *out) {
         text_add_separator(out, i, self->lock_count, " and ");
         text_addf(out, "`%s`%s", self->lock[i].name, i + 1 == self->lock_count ? "." : "");
     }
-}
-
-void work_describe_turns(const struct work *self, struct text *out) {
-    bool takes_turns = false;
-    for (uint8_t i = 0; i < self->lock_count; i++)
-        takes_turns |= self->lock[i].turns >= TURNS_LEAST;
-
-    if (takes_turns && !self->groups.has_job && !self->is_election)
-        text_addf(out,
-                  "The copies take turns. If they share out jobs, give %s a group `job`, as in "
-                  "'tick (?P<job>\\d+)', to check that each is done once.",
-                  self->is_belief ? "--begins and --ends" : "--works");
 }
 
 void work_describe_event(const struct event *event, struct text *out) {
