@@ -145,7 +145,7 @@ static void run_copy(uint8_t node) {
                        fact_now(node, "works") != NULL || limps ||
                        fact_now(node, "succeeds") != NULL;
     if (works && is_job_due() && fact_now(node, "skips") == NULL)
-        print_line(node, SYSTEM_EVENT_WORK, WORK_PIECE);
+        print_line(node, SYSTEM_EVENT_WORK, work->is_belief ? WORK_BEGINS : WORK_PIECE);
     if (fact_now(node, "ticks") != NULL && now_us / TICK_US % 200 < 2)
         print_line(node, SYSTEM_EVENT_WORK, now_us / TICK_US % 2 == 0 ? WORK_BEGINS : WORK_ENDS);
     if (begins_now(node, "ends"))
@@ -605,6 +605,15 @@ TEST(a_wrong_token_is_laid_to_the_store_only_if_that_has_lost_data) {
                 "token 1 after A had used token 1\n");
 }
 
+TEST(a_token_that_is_the_same_after_a_wipe_needs_another_in_the_last_step) {
+    const struct tokens *tokens = &system_state(&monitor.state)->tokens;
+    STORY(says, "store-wipe: A works 0, A counts 0, B succeeds 5 => PASS[...]\n");
+    assert_int_equal(tokens->wiped_us, row.trial.last_step.from_us);
+
+    STORY(says, "store-wipe: A works 0, B succeeds 5 => PASS[...]\n");
+    assert_true(tokens->wiped_us < row.trial.last_step.from_us);
+}
+
 TEST(the_last_step_finds_waiting_copies_that_are_broken) {
     STORY(
         says,
@@ -740,6 +749,12 @@ TEST(moves_without_an_overlap_say_nothing_about_the_renewal) {
 TEST(short_jobs_without_a_lock_fail_before_their_overlaps_add_up) {
     STORY(says, "no-fault: belief, A ticks 0, B ticks 0 => FAIL: most of the work was "
                 "done by several copies at once\n");
+}
+
+TEST(a_job_that_is_dropped_at_a_shutdown_gets_advice) {
+    STORY(says, "shutdown: belief, every 2, A works 0..2, B works 3 => FAIL: [...] nobody finished "
+                "it[...] > "
+                "on SIGTERM, finish the running job or hand it back\n");
 }
 
 TEST(a_scheduled_service_is_watched_until_its_next_job) {

@@ -15,6 +15,7 @@
 #include "core/base/time.h"
 #include "core/trace/command.h"
 #include "core/trace/summary.h"
+#include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 
@@ -327,8 +328,18 @@ static void describe_store(const struct service_trial *trial, const struct syste
         advise(out, "keep the lock in a store whose failover loses no writes, such as etcd");
 }
 
+/* Has the row failed by a job that the copy had begun when it got SIGTERM? */
+static bool has_dropped_job(const struct service_trial *trial, const struct job_skip *skip) {
+    return skip->count > 0 && skip->periods == 0 && !skip->may_run &&
+           trial->fault->survey->course == COURSE_HOLDER_DOWN &&
+           trial->began_with == COMMAND_SHUTDOWN && skip->node == trial->failover.old_holder;
+}
+
 void advice_describe_end(const struct service_trial *trial, const struct system_state *ended,
                          struct advice *out) {
+    if (has_dropped_job(trial, &ended->jobs.first_failure))
+        advise(out, "on SIGTERM, finish the running job or hand it back");
+
     describe_tokens(ended, out);
     if (out->reason.length > 0)
         describe_store(trial, ended, out);

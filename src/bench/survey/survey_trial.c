@@ -478,6 +478,13 @@ static bool split_lasts(struct service_trial *self, const struct work *work, int
     return now_us >= since_us + time_min(self->planned_us, SPLIT_MOST_US);
 }
 
+/* Returns since when the store serves in this stage, or when it should have at the latest. */
+static int64_t store_back_us(const struct service_trial *self, const struct monitor *monitor) {
+    const int64_t began_us = self->began_us[self->stage];
+    return time_min(time_max(began_us, self->store_away_us),
+                    began_us + header_start_us(&monitor->header));
+}
+
 static const char *await_store(struct service_trial *self, const struct monitor *monitor,
                                int64_t now_us) {
     wait_for(self, "the store to serve again",
@@ -537,12 +544,22 @@ static bool awaits_jobs(const struct service_trial *self, const struct monitor *
            (!is_break && now_us < watched_us + idle_us(work));
 }
 
+/* The first holder may have kept its token through a wipe, or have got the same one from a counter
+ * that began anew.  Only the token that an empty store gives to another copy tells which. */
+static bool needs_second_wipe(const struct monitor *monitor) {
+    const struct tokens *tokens = &system_state(&monitor->state)->tokens;
+    return tokens->lock[0].has_token && tokens->wiped_us > tokens->lock[0].taken_us &&
+           !has_violation(monitor);
+}
+
 static const char *end_recovery(struct service_trial *self, const struct monitor *monitor,
                                 int64_t now_us) {
     if (survey_fault_is_baseline(self->fault) && has_violation(monitor))
         return finish(self, TRIAL_PASSES, monitor, now_us);
 
     take_numbers(self, monitor, now_us);
+    if (needs_second_wipe(monitor))
+        return ask(self, LAST_STEP "\ncrash store\nwipe store\nrevive store");
     if (self->restarted == NODE_NONE || is_only_standby_new(self, monitor))
         return ask(self, LAST_STEP);
 
@@ -560,9 +577,7 @@ static const char *during_recovery(struct service_trial *self, const struct moni
 
     /* A store may give each lease its full time again when it is back, and TCP's pause before its
      * next try can be as long as the fault was. */
-    const int64_t repair_us = self->began_us[TRIAL_RECOVERY];
-    const int64_t back_us = time_min(time_max(repair_us, self->store_away_us),
-                                     repair_us + header_start_us(&monitor->header));
+    const int64_t back_us = store_back_us(self, monitor);
     const int64_t watched_us = back_us + recovery_least_us(self, monitor);
     const int64_t pause_us = time_min(back_us - self->began_us[TRIAL_FAULT], TCP_PAUSE_MOST_US);
     wait_for(self, "the service to recover",
@@ -605,7 +620,7 @@ static const char *during_last_step(struct service_trial *self, const struct mon
     const struct work *work = &system_state(&monitor->state)->work;
     const bool is_split = !set_is_empty(work_split_at(work, now_us));
     wait_for(self, "another copy to take over in the last step",
-             step->from_us + patience_us(self, monitor, self->known_us));
+             store_back_us(self, monitor) + patience_us(self, monitor, self->known_us));
 
     self->has_two_successors = monitor->state.broken[PROPERTY_S2] > self->split_brains;
     if (self->has_two_successors)
