@@ -747,8 +747,7 @@ TEST(moves_without_an_overlap_say_nothing_about_the_renewal) {
 /* ---- scheduled jobs ---- */
 
 TEST(short_jobs_without_a_lock_fail_before_their_overlaps_add_up) {
-    STORY(says, "no-fault: belief, A ticks 0, B ticks 0 => FAIL: most of the work was "
-                "done by several copies at once\n");
+    STORY(says, "no-fault: belief, A ticks 0, B ticks 0 => FAIL: split brain of A and B\n");
 }
 
 TEST(a_job_that_is_dropped_at_a_shutdown_gets_advice) {

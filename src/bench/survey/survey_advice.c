@@ -349,7 +349,6 @@ void advice_describe(const struct service_trial *trial, struct advice *out) {
     static void (*const describers[])(const struct service_trial *, struct advice *) = {
         [TRIAL_PASSES] = describe_pass,
         [TRIAL_SPLIT_BRAIN] = describe_split_brain,
-        [TRIAL_NO_LOCK] = describe_split_brain,
         [TRIAL_NO_FAILOVER] = describe_no_failover,
         [TRIAL_NOBODY_WORKS] = describe_nobody,
         [TRIAL_TWO_TAKE_OVER] = describe_two_successors,

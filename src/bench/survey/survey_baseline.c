@@ -64,8 +64,6 @@ static void describe_early_failure(const struct service_trial *trial, const char
     if (trial->failure == TRIAL_NOBODY_WORKS)
         text_addf(&out->reason, "the work stopped for at least %s",
                   summary_time(trial->down_us).data);
-    else if (trial->failure == TRIAL_NO_LOCK)
-        text_add(&out->reason, "most of the work was done by several copies at once");
     else
         text_add(&out->reason, verdict);
 

@@ -34,7 +34,6 @@
 #define JOB_WATCH_MOST_US (5 * US_PER_S)   /* two copies begin the same job within this time */
 enum {
     QUIET_PERIODS = 3,   /* the row without a fault sees at least so many jobs */
-    OVERLAPS_LEAST = 2,  /* so many are no accident of the start */
     TAKEOVER_FACTOR = 4, /* a takeover may take so many times as long as an earlier one */
     SLOW_FACTOR = 4,     /* an old holder that works on slowly is watched so many times as long */
 };
@@ -309,21 +308,6 @@ static void follow_moves(struct trial_moves *self, const struct work *work) {
     self->holder = holder;
 }
 
-/* Short jobs that nothing keeps apart would take hours to add up to the default of --overlap. */
-static bool lacks_lock(const struct monitor *monitor) {
-    const struct work *work = &system_state(&monitor->state)->work;
-    if (!work->is_belief || work->overlap_count < OVERLAPS_LEAST ||
-        monitor->header.programs.overlap_us > WORK_OVERLAP_US)
-        return false;
-
-    for (uint8_t i = 0; i < work->lock_count; i++) {
-        if (work->lock[i].split_us > work->lock[i].busy_us / 2)
-            return true;
-    }
-
-    return false;
-}
-
 static const char *while_left_alone(struct service_trial *self, const struct monitor *monitor,
                                     int64_t now_us) {
     const struct work *work = &system_state(&monitor->state)->work;
@@ -336,8 +320,6 @@ static const char *while_left_alone(struct service_trial *self, const struct mon
         return "";
     if (has_violation(monitor))
         return finish(self, TRIAL_PASSES, monitor, now_us);
-    if (lacks_lock(monitor))
-        return finish(self, TRIAL_NO_LOCK, monitor, now_us);
 
     /* A copy that starts afresh would end the outage, and so hide it. */
     const struct work_cost cost = work_cost(work, now_us);
@@ -719,8 +701,6 @@ void trial_add_met_expectation(const struct service_trial *self, struct text *ou
 
 void trial_add_missed_expectation(const struct service_trial *self, const char *old_holder,
                                   struct text *out) {
-    if (self->failure == TRIAL_NO_LOCK)
-        text_add(out, "expect no split brain");
     if (!self->lacks_worker)
         return;
 

@@ -44,7 +44,6 @@ enum trial_stage { TRIAL_START, TRIAL_FAULT, TRIAL_RECOVERY, TRIAL_LAST_STEP, TR
 enum trial_failure {
     TRIAL_PASSES,
     TRIAL_SPLIT_BRAIN,    /* two copies worked for longer than --overlap */
-    TRIAL_NO_LOCK,        /* without a fault, most of the work was done by several copies at once */
     TRIAL_NO_FAILOVER,    /* nobody took over from a holder that was down */
     TRIAL_NOBODY_WORKS,   /* the work did not go on after the repair */
     TRIAL_TWO_TAKE_OVER,  /* in the last step */

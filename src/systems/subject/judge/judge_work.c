@@ -26,9 +26,22 @@
 #include "systems/subject/judge/properties.h"
 #include "systems/subject/trace/writes.h"
 
+enum { OVERLAPS_LEAST = 3 }; /* so many are no accident */
+
 static int64_t limit_us(const struct monitor *monitor) {
     const int64_t given_us = monitor->header.programs.overlap_us;
     return given_us > 0 ? given_us : WORK_OVERLAP_US;
+}
+
+/* Is most of the work under this lock done by several copies at once?  Short jobs that nothing
+ * keeps apart would take hours to add up to the default of --overlap. */
+static bool keeps_nobody_out(const struct monitor *monitor, uint8_t lock) {
+    const struct work *work = &system_state(&monitor->state)->work;
+    if (!work->is_belief || work->groups.has_job || limit_us(monitor) > WORK_OVERLAP_US)
+        return false;
+
+    return work->overlap_count >= OVERLAPS_LEAST &&
+           work->lock[lock].split_us > work->lock[lock].busy_us / 2;
 }
 
 /* Has the latest overlap under this lock, or its sum, failed the run already? */
@@ -43,7 +56,8 @@ static void judge_overlaps(struct monitor *monitor, uint8_t lock, int64_t known_
     const struct work *work = &system_state(&monitor->state)->work;
     const struct work_overlap overlap = work_overlap_at(work, lock, known_us);
     const struct overlap_sum sum = work_sum_at(work, lock, known_us);
-    const bool any_fails = limit_us(monitor) == OVERLAP_ANY_US;
+    const bool lacks_lock = keeps_nobody_out(monitor, lock);
+    const bool any_fails = lacks_lock || limit_us(monitor) == OVERLAP_ANY_US;
     const int64_t deadline_us =
         overlap.from_us + (any_fails ? 0 : time_max(limit_us(monitor) - sum.earlier_us, 0));
     if (is_reported(monitor, lock, &sum))
@@ -56,12 +70,15 @@ static void judge_overlaps(struct monitor *monitor, uint8_t lock, int64_t known_
     struct text text = violations_add_overdue(&monitor->found, deadline_us, PROPERTY_S2,
                                               "%s work at once", short_names(overlap.nodes).data);
     work_add_lock(work->lock[lock].name, &text);
-    if (!any_fails)
+    if (lacks_lock)
+        text_add(&text, ", and most of the work is done by several at once");
+    else if (!any_fails)
         text_addf(&text, "%s more than %s", sum.earlier_us > 0 ? OVERLAP_SUM_WORDS : " for",
                   short_time(limit_us(monitor)).data);
 
     struct system_monitor *own = system_monitor(monitor);
     own->reported_sum[lock] = (struct reported_sum){ overlap.number, sum.fault_us };
+    own->fails_at_any_length = any_fails;
     own->uncounted_us = work_cost_of_lock(work, lock, known_us).split_us - overlap_sum_us(&sum);
 }
 
@@ -125,7 +142,7 @@ struct timed_failure judge_work_span(const struct monitor *monitor, const struct
         return judge_busy_missed(every_us, event_violated_us(violation) + every_us, OVERDUE_UNSEEN);
     if (violation->property != PROPERTY_S2)
         return judge_programs_span(monitor, violation);
-    if (limit_us(monitor) == OVERLAP_ANY_US)
+    if (system_monitor(monitor)->fails_at_any_length)
         return TIMED_FAILURE_CERTAIN;
 
     struct timed_failure failure =

@@ -33,9 +33,10 @@ struct system_monitor {
         uint32_t overlap; /* the number of the one with which it passed the limit; 0: none */
         int64_t fault_us;
     } reported_sum[WORK_LOCKS_MAX];
-    int64_t uncounted_us;    /* the split brain before the last of these sums */
-    uint32_t reported_token; /* the number of the last wrong one */
-    uint32_t reported_skips; /* see `failure` in struct job_skip */
+    int64_t uncounted_us;     /* the split brain before the last of these sums */
+    bool fails_at_any_length; /* that sum was not held against a limit */
+    uint32_t reported_token;  /* the number of the last wrong one */
+    uint32_t reported_skips;  /* see `failure` in struct job_skip */
 };
 OWN_FITS(struct system_monitor, struct monitor);
 #define system_monitor(monitor) OWN_DATA(struct system_monitor, monitor)
