@@ -56,6 +56,7 @@ struct test_request {
     X(WORST_FAILOVER, "worst_failover_us", MAXIMUM)                                                \
     X(WORST_OUTAGE, "worst_outage_us", MAXIMUM)                                                    \
     X(WORST_SPLIT_BRAIN, "worst_split_brain_us", MAXIMUM)                                          \
+    X(WORST_LINGERING, "worst_lingering_us", MAXIMUM)                                              \
     X(WORST_RECOVERY, "worst_recovery_us", MAXIMUM)                                                \
     X(SITUATIONS, "situation_bits", BITS)    /* that were seen, or cannot occur */                 \
     X(REQUIRED, "required_bits", BITS)       /* as run_spec.required */                            \

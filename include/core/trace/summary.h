@@ -131,6 +131,9 @@ bool summary_needed_no_failover(const struct summary *self);
  * handover nor polling explains?  The numbers alone then look better than the run was. */
 bool summary_hides_claims(const struct summary *self);
 
+/* Returns claimed_us if that is so in a cluster that should have one leader, or else 0. */
+int64_t summary_lingering_us(const struct summary *self);
+
 /* Can the downtime still rise?  It can until the writes are read back, because a write that turns
  * out to be lost counts as failed. */
 bool summary_downtime_is_provisional(const struct summary *self);

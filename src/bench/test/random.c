@@ -24,6 +24,7 @@
 #include "core/judge/verdict.h"
 #include "core/scenario/waiver.h"
 #include "core/tell/words.h"
+#include "core/trace/summary.h"
 #include "core/trace/survives.h"
 #include "runtime/io/interrupt.h"
 #include "runtime/io/version.h"
@@ -62,6 +63,7 @@ static void count_run(struct results *results, const struct trial *trial,
     raise_total(results, TOTAL_WORST_FAILOVER, verdict->summary.failover_us);
     raise_total(results, TOTAL_WORST_OUTAGE, verdict->summary.longest.length_us);
     raise_total(results, TOTAL_WORST_SPLIT_BRAIN, verdict->summary.split_brain_us);
+    raise_total(results, TOTAL_WORST_LINGERING, summary_lingering_us(&verdict->summary));
     raise_total(results, TOTAL_WORST_RECOVERY, trial->recovered_us);
 
     results_add_checked(results, &verdict->unjudged);
@@ -70,8 +72,9 @@ static void count_run(struct results *results, const struct trial *trial,
 /* Takes back all that count_run() has added up for a program. */
 static void forget_runs(struct results *results) {
     static const enum test_total totals[] = {
-        TOTAL_RANDOM_RUNS,  TOTAL_LASTING_RUNS,      TOTAL_FAULTS,         TOTAL_WORST_FAILOVER,
-        TOTAL_WORST_OUTAGE, TOTAL_WORST_SPLIT_BRAIN, TOTAL_WORST_RECOVERY, TOTAL_TAKEOVER_RUNS,
+        TOTAL_RANDOM_RUNS,     TOTAL_LASTING_RUNS,   TOTAL_FAULTS,
+        TOTAL_WORST_FAILOVER,  TOTAL_WORST_OUTAGE,   TOTAL_WORST_SPLIT_BRAIN,
+        TOTAL_WORST_LINGERING, TOTAL_WORST_RECOVERY, TOTAL_TAKEOVER_RUNS,
     };
 
     for (size_t i = 0; i < COUNT_OF(totals); i++)

@@ -284,6 +284,8 @@ static void count_mishaps(int64_t *total, const struct run_result *result) {
     const struct system_state *own = system_state(&result->account);
     total[TOTAL_CLUSTERS_REPEATING] += own->writes.repeated > 0;
     total[TOTAL_CLUSTERS_RESTARTING] += own->writes.client_restarts > 0;
+    total[TOTAL_WORST_LINGERING] =
+        time_max(total[TOTAL_WORST_LINGERING], summary_lingering_us(&result->verdict.summary));
 
     total[TOTAL_STORES_LOSING] += result->verdict.store.lost_writes > 0;
     total[TOTAL_STORES_SPLIT] += result->verdict.store.split_brain_us > 0;

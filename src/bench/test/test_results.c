@@ -54,13 +54,7 @@ static void describe_scenarios(const struct results *results, struct text *out) 
     }
 }
 
-static void describe_random(const struct results *results, struct text *out) {
-    const int64_t *total = results->total;
-    if (total[TOTAL_RANDOM_RUNS] == 0) {
-        search_clusters_describe(results, out);
-        return;
-    }
-
+static void describe_simulated(const int64_t *total, struct text *out) {
     add_count(out, total[TOTAL_RANDOM_RUNS], "run");
     text_add(out, " with ");
     add_count(out, total[TOTAL_FAULTS], "fault");
@@ -71,6 +65,18 @@ static void describe_random(const struct results *results, struct text *out) {
     if (total[TOTAL_WORST_SPLIT_BRAIN] > 0)
         text_addf(out, "; one had a split brain of %s, which no checked property forbids",
                   summary_time(total[TOTAL_WORST_SPLIT_BRAIN]).data);
+}
+
+static void describe_random(const struct results *results, struct text *out) {
+    const int64_t *total = results->total;
+    if (total[TOTAL_RANDOM_RUNS] > 0)
+        describe_simulated(total, out);
+    else
+        search_clusters_describe(results, out);
+
+    if (total[TOTAL_WORST_LINGERING] > 0)
+        text_addf(out, "; in one, two nodes claimed to lead for %s",
+                  summary_time(total[TOTAL_WORST_LINGERING]).data);
 }
 
 static const struct search_words {

@@ -214,6 +214,10 @@ bool summary_hides_claims(const struct summary *self) {
     return self->claimed_us - time_max(self->split_brain_us, 0) >= US_PER_S;
 }
 
+int64_t summary_lingering_us(const struct summary *self) {
+    return summary_hides_claims(self) && !self->has_many_leaders ? self->claimed_us : 0;
+}
+
 bool summary_downtime_is_provisional(const struct summary *self) {
     return self->counts_writes && !self->stores_nothing &&
            self->lost_writes == SUMMARY_UNMEASURED && self->downtime_us != SUMMARY_UNMEASURED;

@@ -268,6 +268,8 @@ static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
         out.why[PROPERTY_A1] = UNJUDGED_OWN;
         out.own = &app_not_back;
     } else if (!own->has_clients) {
+        if (out.why[PROPERTY_S2] == UNJUDGED_LEASE) /* which a poll cannot report */
+            out.why[PROPERTY_S2] = UNJUDGED_OWN;
         out.why[PROPERTY_W1] = UNJUDGED_OWN;
         out.own = &no_client;
     } else if (!writes_are_checked(&own->writes)) {
