@@ -582,7 +582,8 @@ static void write_line(struct host *self, uint8_t node, uint8_t from, const char
                        const char *body, size_t length) {
     struct host_node *program = &self->node[node];
     struct text line = text_in(self->line, sizeof self->line);
-    if (self->lockstep != NULL)
+    /* What a program prints as it starts is part of its first answer, however early it comes. */
+    if (self->lockstep != NULL && body != NULL)
         skip_extra_lines(self, node);
 
     /* In real time more may come before it has answered. */

@@ -115,7 +115,8 @@ static void on_line(struct host *host, uint8_t node) {
     program_begin_line(&host->header, &head, &line);
     text_add_n(&line, host->line + host->body_at, host->line_bytes - host->body_at);
 
-    for (int i = 0; i < PROGRAM_LINES_MAX; i++) {
+    const bool is_init = text_equal(host->node[node].asked, "init");
+    for (int i = 0; i < PROGRAM_LINES_MAX && !is_init; i++) {
         if (process_read_line(twin, &extra, &length) != PROCESS_LINE)
             break;
     }
