@@ -24,7 +24,7 @@ static int64_t violated_us; /* when the last violation began */
 
 static inline void note_violation(struct event_sink *sink, const struct event *event) {
     static struct text words;
-    if (event->kind != EVENT_VIOLATION)
+    if (event->kind != EVENT_VIOLATION || found == NULL)
         return;
     assert_true(event->t_us <= trace.now_us);
     violated_us = event_violated_us(event);
@@ -56,6 +56,8 @@ static inline void judge(const char *line, struct text *out) {
         text_addf(out, "%lld us", (long long)violated_us);
     else
         put_line(line);
+
+    found = NULL;
 }
 
 /* One line, made as by printf(). */
