@@ -167,7 +167,10 @@ static void play(const struct campaign *campaign, struct campaign_run *run) {
 
 /* The number of a line says nothing to somebody who has not written the scenario. */
 static const char *reason_of(struct results *results, const struct campaign_run *run) {
-    if (run->result.cause != CAUSE_EXPECTATION || run->result.has_given_up)
+    const bool is_late =
+        run->result.cause == CAUSE_EXPECTATION ||
+        (run->result.property == PROPERTY_L1 && trial_of(run)->has_reached_last_step);
+    if (!is_late || run->result.has_given_up)
         return results_copy(results, verdict_reason(&run->result.verdict, NULL).data);
 
     return trial_of(run)->has_reached_last_step
