@@ -392,12 +392,13 @@ static struct schedule draw_returns(struct rng *rng, const struct draw_menu *men
  * not keep the cluster from recovering. */
 static struct schedule draw_long_outage(struct rng *rng, const struct draw_menu *menu) {
     const bool isolates = rng_below(rng, 3) > 0;
-    const struct aimed_fault outage = {
+    struct aimed_fault outage = {
         .form = fault_form_named(menu->subject, isolates ? "isolate" : "kill"),
         .target = isolates ? TARGET_ALL : TARGET_OTHERS,
         .delay_tenths = draw_between(rng, 1, BRIEF_MOST_TENTHS),
-        .length_tenths = draw_between(rng, OUTAGE_LEAST_TENTHS, OUTAGE_MOST_TENTHS),
     };
+
+    outage.length_tenths = draw_between(rng, OUTAGE_LEAST_TENTHS, OUTAGE_MOST_TENTHS);
     return (struct schedule){ 1, { outage } };
 }
 
@@ -688,8 +689,11 @@ static struct schedule draw_turns(struct rng *rng, const struct draw_menu *menu)
 static void add_lasting_faults(struct turns *self) {
     const bool is_settled = one_in(self, 3);
     self->phase = PHASE_COUNT;
-    struct aimed_fault *first = add_at_step(self, is_settled ? MOMENT_SETTLED : draw_step(self),
-                                            draw_form_for(self, AS_LASTING));
+
+    /* Each draw has its own statement, since compilers differ in the order of arguments. */
+    const struct fault_form *form = draw_form_for(self, AS_LASTING);
+    struct aimed_fault *first =
+        add_at_step(self, is_settled ? MOMENT_SETTLED : draw_step(self), form);
     first->is_lasting = true;
     if (is_settled) {
         first->target = one_in(self, 3) ? TARGET_NEXT : TARGET_LEADER;
