@@ -1,12 +1,12 @@
 # Tests, benchmarks and checks of style; the Makefile includes this.  tests/README.md explains them.
 #
-# Nothing here has to be edited for a new test: tests are the files of tests/<kind>/.
+# Nothing here has to be edited for a new test: it is found by its folder, and says itself when it runs.
 
 # ---- what may be set on the command line ------------------------------------
-# Kinds of tests, and parts of the names of those that are wanted.
-KINDS ?= tty prove examples unit transcripts memory fuzz lint
+# Kinds of tests, and parts of the paths of those that are wanted.
+KINDS ?= systems tty oracles cli stress unit tools
 ONLY ?=
-# ALL=1: tests try more seeds, rows and failures.
+# ALL=1: the slow tests run, too, and the others try more seeds, rows and failures.
 export ALL ?=
 FUZZ_SECONDS ?= 20
 # 0: libFuzzer draws a seed.
@@ -24,88 +24,91 @@ comma := ,
 TEST_LIBS = $(if $(DEBUG),,-Wl$(comma)-S) $(CMOCKA_LIBS) $(OUR_LIBS) -lutil -lm
 
 # ---- files ------------------------------------------------------------------
-# tests/<kind>/lib*.c are helpers, linked into every program of the kind.
+# In a folder of tests, lib* are helpers; those in C are linked into each program of that folder.
+found = $(sort $(foreach f,$(wildcard $(addprefix tests/,$(1))),$(if $(filter lib%,$(notdir $(f))),,$(f))))
 helpers = $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/$(1)/lib*.c))
-programs = $(patsubst %.c,$(BUILD)/%,$(filter-out tests/$(1)/lib%,$(wildcard tests/$(1)/*.c)))
-# Millions of states are not for a sanitizer: there the model checker in the transcripts explores a few thousand.
-TESTS_unit = $(filter-out $(if $(SAN),%/bench_explore_search %/bench_explore_reductions), \
-    $(call programs,unit))
-SCENARIOS = $(wildcard assets/scenarios/*.ring)
-# Nor is what mostly runs other programs: a build, shells, the table of all programs.
-TESTS_transcripts = $(filter-out $(if $(SAN),%/ci-jobs.txt %/nodes/agree.txt \
-    %/tours/claims.txt %/tours/check-clock.txt,$(if $(ALL)$(ONLY)$(GOLDEN_UPDATE),,tests/transcripts/tours/%)), \
-    $(SCENARIOS) $(wildcard tests/transcripts/*.txt tests/transcripts/*/*.txt))
-TESTS_tty = $(filter-out $(if $(SAN),%/completions.sh),$(call programs,tty) $(wildcard tests/tty/*.sh))
-TESTS_fuzz = $(call programs,fuzz)
-TESTS_lint = $(wildcard tests/lint/*.sh tests/lint/*.py)
-TESTS_memory = $(wildcard tests/memory/*.sh)
-# what has threads: chaos of its own, the tests of the layer, scenarios, the dashboard, many jobs
-TESTS_chaos = $(call programs,chaos) $(filter %_threads %/program_live $(BUILD)/tests/unit/threads_%,$(TESTS_unit)) \
-    $(SCENARIOS) $(BUILD)/tests/tty/monkey $(wildcard tests/chaos/*.txt) tests/transcripts/systems/writes.txt
-TESTS_prove = tests/prove/tables $(if $(SAN),,$(call programs,prove) tests/prove/agree_programs.py)
-# as readers do them: they build without a sanitizer
-TESTS_examples = $(if $(SAN),,$(wildcard README.md assets/manual/*.md src/*.md tests/README.md tests/prove/README.md))
-# in a browser, and so without a sanitizer
-TESTS_web = $(filter-out tests/web/lib%,$(wildcard tests/web/*.js))
-# Under a sanitizer these are slow, and so need ALL=1 or ONLY there.
-SLOW_SANITIZED = %/transcripts/claims.txt %/tours/survey-links.txt %/tours/all-scenarios.txt %/bench_check_programs \
-    %/nodes/check.txt %/nodes/gallery.txt %/transcripts/lessons.txt %/tours/etcd-pre-vote.txt \
-    %/tours/bugs.txt %/logs/truth.txt
-ALL_TESTS = $(filter-out $(if $(SAN),$(if $(ALL)$(ONLY),,$(SLOW_SANITIZED))),$(foreach k,$(KINDS),$(TESTS_$(k))))
-TESTS = $(if $(ONLY),$(foreach t,$(ALL_TESTS),$(if $(strip $(foreach o,$(ONLY),$(findstring $o,$t))),$t)),$(ALL_TESTS))
+programs = $(patsubst %.c,$(BUILD)/%,$(filter %.c,$(1)))
+
+TESTS_unit := $(call found,unit/*/*.c)
+TESTS_cli := $(call found,cli/*/*.txt) $(wildcard assets/scenarios/*.ring)
+TESTS_tty := $(call found,tty/*.c tty/*.sh)
+TESTS_oracles := $(call found,oracles/*/*.txt oracles/prove/*.c oracles/prove/tables oracles/prove/agree_programs.py)
+TESTS_stress := $(call found,stress/fuzz/*.c stress/chaos/*.c stress/chaos/*.txt stress/memory/*.sh)
+TESTS_systems := $(call found,systems/*.txt)
+TESTS_tools := $(call found,tools/*.txt tools/bench/*.txt)
+TESTS_web := $(call found,web/*.js)
+TESTS_pages := $(wildcard README.md assets/manual/*.md src/*.md tests/README.md tests/oracles/*/README.md)
+TESTS_lint := $(wildcard .ci/lint/*)
+
+# $(call saying,WORD): the tests that have a comment `WORD: why` in their first lines.
+CANDIDATES := $(foreach k,$(KINDS),$(TESTS_$(k)))
+saying = $(shell awk 'FNR > 12 { nextfile } /^[\#\/* ]*$(1): / { print FILENAME; nextfile }' $(CANDIDATES) /dev/null)
+containing = $(foreach t,$(CANDIDATES),$(if $(strip $(foreach o,$(1),$(findstring $o,$t))),$t))
+
+ifneq ($(ONLY),)
+TESTS := $(call containing,$(ONLY))
+else ifneq ($(SAYING),)
+TESTS := $(call saying,($(SAYING)))
+else
+TESTS := $(filter-out $(if $(ALL),,$(call saying,slow)) $(if $(SAN),$(call saying,no sanitizer)),$(CANDIDATES))
+endif
 
 # ---- tests --------------------------------------------------------------------
 $(BUILD)/tests/%.o: tests/%.c $(BUILD)/flags.list
 	@mkdir -p $(@D)
 	$(call say,CC,$<)$(compile) $(TEST_CFLAGS)
 
-define kind_rule
-$(call programs,$(1)): $(BUILD)/tests/$(1)/%: $(BUILD)/tests/$(1)/%.o $(call helpers,$(1)) $(LIBRARY)
+define folder_rule
+$(call programs,$(call found,$(1)/*.c)): %: %.o $(call helpers,$(1)) $(LIBRARY)
 	$$(call say,LINK,$$@)$$(CC) $$(OUR_LDFLAGS) $$(TEST_LDFLAGS) -o $$@ $$(filter-out $$(HELPERS_LEFT_OUT),$$^) $$(TEST_LIBS)
 endef
-$(foreach k,unit tty fuzz chaos prove tools/bench,$(if $(call programs,$(k)),$(eval $(call kind_rule,$(k)))))
+$(foreach f,unit/* tty stress/fuzz stress/chaos oracles/prove tools/bench,$(eval $(call folder_rule,$(f))))
 # lets the k-th of these calls fail
-$(BUILD)/tests/unit/session_trace_source: TEST_LDFLAGS = -Wl,--wrap=state_event
-$(BUILD)/tests/unit/threads_fail: TEST_LDFLAGS = -Wl,--wrap=pthread_create,--wrap=calloc,--wrap=realloc
+$(BUILD)/tests/unit/runtime/session_trace_source: TEST_LDFLAGS = -Wl,--wrap=state_event
+$(BUILD)/tests/unit/runtime/threads_fail: TEST_LDFLAGS = -Wl,--wrap=pthread_create,--wrap=calloc,--wrap=realloc
 # these search millions of states
-$(BUILD)/tests/prove/%.o: TEST_CFLAGS += -O2
+$(BUILD)/tests/oracles/prove/%.o: TEST_CFLAGS += -O2
 # libFuzzer has a main of its own
+FUZZERS := $(call programs,$(call found,stress/fuzz/*.c))
 ifeq ($(SAN),fuzz)
-$(TESTS_fuzz): TEST_LDFLAGS = -fsanitize=fuzzer
-$(TESTS_fuzz): HELPERS_LEFT_OUT = $(BUILD)/tests/fuzz/lib_replay.o
+$(FUZZERS): TEST_LDFLAGS = -fsanitize=fuzzer
+$(FUZZERS): HELPERS_LEFT_OUT = $(BUILD)/tests/stress/fuzz/lib_replay.o
 endif
 
-.PHONY: programs test unit transcripts examples memory tty lint chaos prove golden fuzz
-programs: all $(filter $(BUILD)/%,$(TESTS)) ## the program and the tests' programs, not run
+.PHONY: test deep pages lint chaos prove golden fuzz
+AGAIN = @$(MAKE) --no-print-directory test
 # With exec, for make passes a signal on to no one but its own child.
-test: $(if $(filter web,$(KINDS)),web browser)  $(if $(filter-out unit,$(KINDS)),all)  $(filter $(BUILD)/%,$(TESTS)) ## every test; KINDS='unit tty', ONLY=part-of-name; WERROR=0 lets warnings pass
-	@$(if $(filter %/python_types_and_style.sh,$(TESTS)),! command -v micromamba > /dev/null || .ci/linters || :)
-	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' exec tests/run $(TESTS:$(BUILD)/%=%)
-unit: ## one kind: unit, transcripts, examples, memory, tty, lint, prove (all of it) or chaos (under ThreadSanitizer)
-chaos: export SAN = tsan
-prove: export ALL = 1
-prove: export TEST_TIMEOUT = 3600
-unit transcripts examples memory tty lint chaos prove:
-	@$(MAKE) --no-print-directory test KINDS=$@
-golden: ## write transcripts and outputs in README.md and the manual anew (then read the diff)
-	@GOLDEN_UPDATE=1 $(MAKE) --no-print-directory test KINDS='transcripts examples unit prove'
+test: all $(call programs,$(TESTS)) $(if $(filter web,$(KINDS)),web browser) ## the tests; KINDS='unit tty', ONLY=part-of-path, ALL=1
+	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' exec tests/run $(TESTS)
+deep: ## the tests that say `slow:` or `deep:`, with ALL=1
+	$(AGAIN) ALL=1 SAYING='slow|deep'
+pages: ## the examples and links of the README and the manual
+lint: ## the rules for the sources
+pages lint:
+	$(AGAIN) KINDS=$@
+chaos: ## the tests that say `threads:`, under ThreadSanitizer
+	$(AGAIN) SAN=tsan SAYING=threads
+prove: ## every row of the model checker's tables
+	$(AGAIN) ALL=1 TEST_TIMEOUT=3600 ONLY=oracles/prove/
+golden: ## write the outputs in transcripts and pages anew (then read the diff); ONLY=part-of-path
+	$(AGAIN) GOLDEN_UPDATE=1 KINDS='$(KINDS) pages'
 fuzz: ## libFuzzer (clang) looks for inputs that crash, FUZZ_SECONDS=20 for each target
 	@$(MAKE) --no-print-directory CC=clang SAN=fuzz fuzz-search
-.PHONY: fuzz-search $(TESTS_fuzz:%=%.search)
-fuzz-search: $(TESTS_fuzz:%=%.search)
-$(TESTS_fuzz:%=%.search): %.search: %
+.PHONY: fuzz-search $(FUZZERS:%=%.search)
+fuzz-search: $(FUZZERS:%=%.search)
+$(FUZZERS:%=%.search): %.search: %
 	@mkdir -p $<.found
 	$(call say,FUZZ,$(notdir $<))$< -max_total_time=$(FUZZ_SECONDS) -seed=$(FUZZ_SEED) -timeout=10 -rss_limit_mb=2048 \
-	    -artifact_prefix=$<-crash- $(addprefix -dict=,$(wildcard tests/fuzz/$(notdir $<).dict)) \
-	    $<.found tests/fuzz/corpus/$(notdir $<) > $<.log 2>&1 || { tail -n 40 $<.log; exit 1; }
+	    -artifact_prefix=$<-crash- $(addprefix -dict=,$(wildcard tests/stress/fuzz/$(notdir $<).dict)) \
+	    $<.found tests/stress/fuzz/corpus/$(notdir $<) > $<.log 2>&1 || { tail -n 40 $<.log; exit 1; }
 
 # ---- tools for people, each in its own folder -----------------------------------
 .PHONY: bench pictures mutate systems measure libraries claims outages
 outages: all ## holds `explain` against random faults on real systems; ARGS='--systems etcd redis'
-	@RINGLEADER='$(PROGRAM)' tests/logs/truth.py --record build/outages $(ARGS)
+	@RINGLEADER='$(PROGRAM)' tests/oracles/logs/truth.py --record build/outages $(ARGS)
 claims: all ## no false sentence in thousands of random runs; ARGS='--only story built-in:7'
-	@RINGLEADER='$(PROGRAM)' tests/claims/check.py --scale 200 --jobs "$$(getconf _NPROCESSORS_ONLN)" $(ARGS)
-bench: $(call programs,tools/bench) ## measure speed; ARGS=earlier only beside an earlier build
+	@RINGLEADER='$(PROGRAM)' tests/oracles/claims/check.py --scale 200 --jobs "$$(getconf _NPROCESSORS_ONLN)" $(ARGS)
+bench: $(call programs,$(call found,tools/bench/*.c)) ## measure speed; ARGS=earlier only beside an earlier build
 pictures: ## those of README.md
 mutate: ## does any test notice a changed rule; ARGS=quick for a sample
 systems: ## every real system and store that is installed is tried once; ARGS='NAME...'
@@ -126,7 +129,7 @@ tidy: ## clang-tidy on src/
 	exit $$status
 
 .PHONY: format format-check
-C_FILES = $(filter-out src/web/libc/%,$(shell find src include -name '*.[ch]')) $(wildcard tests/*/*.[ch] tests/tools/*/*.[ch])
+C_FILES = $(filter-out src/web/libc/%,$(shell find src include -name '*.[ch]')) $(filter-out tests/data/%,$(shell find tests -name '*.[ch]'))
 format: ## clang-format, in place
 	@CLANG_FORMAT='$(CLANG_FORMAT)' .ci/format $(C_FILES)
 format-check: ## clang-format, complaining only

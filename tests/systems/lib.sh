@@ -1,7 +1,7 @@
 # For transcripts about real systems.  What they start has its folder in ./tmp.
 mkdir -p tmp
 export TMPDIR=$PWD/tmp
-notebook=tests/systems/notebook.py
+notebook=tests/data/systems/notebook.py
 a_leads='[ $NODE = A ] && echo leader || echo follower'
 
 # soon COMMAND...: it succeeds within a minute

@@ -2,7 +2,7 @@
 # no-pass.sh COMMAND LEADERS [WAYS]: gives no-election.sh to `survey` or `test` in each way in, or in those that match a pattern.
 # It prints for each whether it has been turned down, and for one of the right reasons.
 export LEADERS=$2
-it=$PWD/tests/systems/no-election.sh store="--store tests/systems/idle-store.sh" folder=$1-$2
+it=$PWD/tests/data/systems/no-election.sh store="--store tests/data/systems/idle-store.sh" folder=$1-$2
 mkdir "$folder"
 sed '1a # system: No election' "$it" > "$folder/file"
 chmod +x "$folder/file"

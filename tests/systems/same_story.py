@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "logs"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "oracles/logs"))
 from judge import Truth, Verdict
 from recorded import read_trace
 

@@ -47,7 +47,7 @@ node_service() { # FILE PACKAGE@VERSION...
 }
 
 prepare_service() {
-    local examples=assets/services locks=tests/systems/locks.py conda=~/.local/share/ringleader
+    local examples=assets/services locks=tests/data/systems/locks.py conda=~/.local/share/ringleader
     mkdir -p "$built"
     case $1 in
     worker | worker-mended | cron-set-nx) python_service redis "$examples/$1.py" ;;

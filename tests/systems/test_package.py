@@ -22,6 +22,7 @@ from ringleader.options import parse_words
 from ringleader.shared.http import HttpError, ask_http
 
 HERE = Path(__file__).parent
+DATA = HERE.parent / "data"
 MODULES = pkgutil.iter_modules([*systems.__path__, *stores.__path__])
 SHIPPED = {name.replace("_", "-"): find(name) for _, name, _ in MODULES if name[0] != "_"}
 
@@ -55,7 +56,7 @@ class AllSystems(unittest.TestCase):
             exec(description.subclass(kind()), {"__name__": "mine"})
 
     def test_a_file_for_another_system_gives_no_traceback(self):
-        texts = {path.name: path.read_text() for path in HERE.glob("configs/*")}
+        texts = {path.name: path.read_text() for path in DATA.glob("configs/*")}
         texts |= {f"half of {name}": text[: len(text) // 2] for name, text in texts.items()}
         texts |= {"empty": "", "list": "[1, 2]", "object": "{}", "quote": 'a "b\n'}
         for name in SHIPPED:
@@ -143,7 +144,7 @@ class Clients(unittest.TestCase):
     def test_a_line_is_written_in_one_piece(self):
         ours, theirs = socket.socketpair(type=socket.SOCK_SEQPACKET)
         with ours, theirs:
-            subprocess.run([sys.executable, "-Bu", HERE / "duel.py", "version"], stdout=theirs)
+            subprocess.run([sys.executable, "-Bu", DATA / "systems/duel.py", "version"], stdout=theirs)
             self.assertTrue(ours.recv(999, socket.MSG_DONTWAIT).endswith(b"\n"))
 
 

@@ -14,7 +14,7 @@ static struct pty pty;
 /* A leads, and is paused; then B leads. */
 int main(void) {
     char folder[] = "/tmp/ringleader-tty-XXXXXX", path[64], trace[4096] = "";
-    FILE *in = fopen("tests/transcripts/traces/clean_terms.jsonl", "r");
+    FILE *in = fopen("tests/data/traces/clean_terms.jsonl", "r");
     if (in == NULL || fread(trace, 1, sizeof trace - 1, in) == 0)
         return 1;
     fclose(in);

@@ -1,7 +1,7 @@
 /* Goal: no keys, in whatever order, make the dashboard crash, hang, leak or leave the
  * terminal raw.  Method: random ones from a seed: every code of the table of keys,
  * statements and nonsense at the prompt, pastes, clicks, resizes; on a real terminal with
- * both engines.  (tests/unit/tui_screen.c does the same without one: fast, and the same at
+ * both engines.  (tests/unit/tui/screen.c does the same without one: fast, and the same at
  * every run.)
  *
  * MONKEY_KEYS=N: so many keys in each run (800); MONKEY_SEED=S. */

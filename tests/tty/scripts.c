@@ -1,5 +1,5 @@
 /* Goal: the dashboard does on a terminal, in real time, what it does without one.  Method: two
- * scripts of keys; all others are in tests/transcripts/keys. */
+ * scripts of keys; all others are in tests/cli/dashboard. */
 #include <stdio.h>
 
 #include "tty/lib_pty.h"

@@ -127,7 +127,7 @@ static void the_trace_is_whole_after_a_signal(void) {
 /* A trace that comes through a pipe, and nobody writes on: it ends in the middle of a line. */
 static void a_slow_pipe_holds_nothing_up(void) {
     char folder[] = "/tmp/ringleader-tty-XXXXXX", path[64], trace[1000];
-    FILE *in = fopen("tests/transcripts/traces/clean_terms.jsonl", "r");
+    FILE *in = fopen("tests/data/traces/clean_terms.jsonl", "r");
     const size_t length = in != NULL ? fread(trace, 1, sizeof trace, in) : 0;
     snprintf(path, sizeof path, "%s/pipe", mkdtemp(folder));
     const int pipe = mkfifo(path, 0600) == 0 ? open(path, O_RDWR) : -1;

@@ -37,7 +37,7 @@
 #include "core/election/rules.h"
 #include "core/election/timers.h"
 
-#include "notation.h"
+#include "unit/notation.h"
 
 static struct elect_config config;
 static struct elect node;

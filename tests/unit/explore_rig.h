@@ -9,7 +9,7 @@
 #include "core/election/quorum.h"
 #include "core/election/rules.h"
 
-#include "notation.h"
+#include "unit/notation.h"
 
 struct setup {
     uint8_t nodes;

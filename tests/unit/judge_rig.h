@@ -13,7 +13,7 @@
 #include "core/trace/event.h"
 #include "core/trace/property.h"
 
-#include "trace_rig.h"
+#include "unit/trace_rig.h"
 
 #define LIVENESS (1u << PROPERTY_L1 | 1u << PROPERTY_L2 | 1u << PROPERTY_L3)
 

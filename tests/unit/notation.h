@@ -10,7 +10,7 @@
 #include "core/election/quorum.h"
 #include "core/election/timers.h"
 
-#include "test.h"
+#include "unit/test.h"
 
 enum { A, B, C, D, E };
 #define MS(ms) ((ms)*US_PER_MS)

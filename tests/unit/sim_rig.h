@@ -28,7 +28,7 @@
 #include "core/trace/state_fold.h"
 #include "runtime/session/subject_builtin.h"
 
-#include "notation.h"
+#include "unit/notation.h"
 
 static struct sim sim;
 static struct state seen;   /* what the events add up to */

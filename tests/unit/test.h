@@ -20,7 +20,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "all_subjects.h"
+#include "unit/all_subjects.h"
 #include "core/base/node.h"
 #include "core/base/require.h"
 #include "core/base/text.h"

@@ -33,7 +33,7 @@
 #include "runtime/session/subject_program.h"
 #include "systems/subject/trace/events.h"
 
-#include "notation.h"
+#include "unit/notation.h"
 
 static struct {
     struct trace_header header;

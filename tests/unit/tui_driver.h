@@ -1,5 +1,5 @@
 /* The dashboard on a simulated ring, without a terminal: keys go in, and the screen is read.  What
- * a script of keys can show belongs in tests/transcripts/keys. */
+ * a script of keys can show belongs in tests/cli/dashboard. */
 #pragma once
 
 #include "core/base/error.h"

@@ -4,7 +4,7 @@
 /* Styles name meanings, not colours.  Each has attributes (bold, dim, reverse, underline) for no
  * colours; attributes and a colour (on dark, on light) for 8 colours; attributes and a colour in
  * each of THEMES for 256.  Leaders are gold and followers green; the hues follow Okabe and Ito.
- * Contrast and colour-blind safety are measured in tests/unit/tui_draw.c. */
+ * Contrast and colour-blind safety are measured in tests/unit/tui/draw.c. */
 #define STYLES(X)                                                                                  \
     X(PLAIN, 0, 0, { NONE, NONE }, 0, { NONE, NONE, 231, NONE, NONE })                             \
     X(DIM, D, D, { NONE, NONE }, 0, { 245, 242, 250, 245, 242 })                                   \

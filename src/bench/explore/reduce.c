@@ -1,4 +1,4 @@
-/* Reductions: what need not be explored.  tests/unit/bench_explore_reductions.c turns each one off
+/* Reductions: what need not be explored.  tests/unit/bench/explore_reductions.c turns each one off
  * and compares the states that are reached; bench_explore_search.c compares the verdicts.
  *
  * `acks`: an acknowledgement arrives at once when nothing can come in between: its receiver is

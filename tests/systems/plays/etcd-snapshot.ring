@@ -1,5 +1,5 @@
 # Restoring a snapshot loses what was written since.
-# ringleader run etcd-snapshot.ring --max-lost 100000 --config tests/systems/configs/etcd.env -- etcd
+# ringleader run etcd-snapshot.ring --max-lost 100000 --config tests/data/configs/etcd.env -- etcd
 +1s  call snapshot A
 +2s  call restore A B C
 +0s  expect writes within 20P

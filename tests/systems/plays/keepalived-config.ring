@@ -1,5 +1,5 @@
 # Both addresses of a sync group follow the tracked service, and with nopreempt they stay.
-# ringleader run keepalived-config.ring --config tests/systems/configs/keepalived.conf -- keepalived
+# ringleader run keepalived-config.ring --config tests/data/configs/keepalived.conf -- keepalived
 +0s  expect leader A within 20P
 +0s  stop-server A
 +0s  expect role A fault within 20P

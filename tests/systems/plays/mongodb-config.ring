@@ -1,5 +1,5 @@
 # With a production file, a switchover goes to the node that it names, and the set keeps its name.
-# ringleader run mongodb-config.ring --timeouts short --config tests/systems/configs/mongod.conf -- mongodb
+# ringleader run mongodb-config.ring --timeouts short --config tests/data/configs/mongod.conf -- mongodb
 +1s  resign leader to C
 +0s  expect leader C within 10P
 +0s  stop-server B

@@ -1,5 +1,5 @@
 # With a production file that does not start replication at boot, an operator makes the group anew.
-# ringleader run mysql-config.ring -n 2 --config tests/systems/configs/mysql.cnf -- mysql
+# ringleader run mysql-config.ring -n 2 --config tests/data/configs/mysql.cnf -- mysql
 +1s  stop-server B
 +0s  expect role B exited within 5P
 +0s  kill A

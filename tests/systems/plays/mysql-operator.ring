@@ -1,5 +1,5 @@
 # Behind HAProxy, two members get a third, and in the end one is forced to go on alone.
-# ringleader run mysql-operator.ring --set kinds=D=proxy --timeouts short -- mysql C:spare=yes --sync-binlog=0 --innodb-flush-log-at-trx-commit=2 init=tests/systems/jobs.sql
+# ringleader run mysql-operator.ring --set kinds=D=proxy --timeouts short -- mysql C:spare=yes --sync-binlog=0 --innodb-flush-log-at-trx-commit=2 init=tests/data/systems/jobs.sql
 +0s  expect role C spare within 5P
 +0s  call join C
 +0s  expect role C follower within 5P

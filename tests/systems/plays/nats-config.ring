@@ -1,5 +1,5 @@
 # With a production file, a switchover goes to the node that it names, which is then retired.
-# ringleader run nats-config.ring --config tests/systems/configs/nats-server.conf -- nats
+# ringleader run nats-config.ring --config tests/data/configs/nats-server.conf -- nats
 +0s  call resign leader to C  # may fail: C can be the first leader
 +0s  expect leader C within 10P
 +0s  call lame-duck C  # cannot be read afterwards

@@ -1,5 +1,5 @@
 # A group follows DRBD and the gateway. The node whose fence device has a delay wins the fence race.
-# ringleader run pacemaker-config.ring --config tests/systems/configs/corosync.conf --config tests/systems/configs/cib.xml -- pacemaker dc-deadtime=5s
+# ringleader run pacemaker-config.ring --config tests/data/configs/corosync.conf --config tests/data/configs/cib.xml -- pacemaker dc-deadtime=5s
 +0s  expect never fenced A
 +0s  expect leader A within 10P
 +0s  block A icmp with outside

@@ -1,5 +1,5 @@
 # Behind HAProxy, a cascading standby joins, and an operator works on the cluster.
-# ringleader run patroni-operator.ring --set kinds=D=proxy --timeouts short -- patroni C:spare=yes C:tags.replicatefrom=B init=tests/systems/jobs.sql ttl=20 retry_timeout=5
+# ringleader run patroni-operator.ring --set kinds=D=proxy --timeouts short -- patroni C:spare=yes C:tags.replicatefrom=B init=tests/data/systems/jobs.sql ttl=20 retry_timeout=5
 +0s  expect role C spare within 5P
 +0s  call promote follower
 +0s  expect ready within 5P

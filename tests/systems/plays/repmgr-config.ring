@@ -1,5 +1,5 @@
 # Production files hold: a switchover and a failover with a synchronous standby lose nothing.
-# ringleader run repmgr-config.ring --set kinds=D=witness --config tests/systems/configs/repmgr.conf --config tests/systems/configs/postgresql.conf -- repmgr
+# ringleader run repmgr-config.ring --set kinds=D=witness --config tests/data/configs/repmgr.conf --config tests/data/configs/postgresql.conf -- repmgr
 +1s  resign A to C
 +0s  expect leader C within 5P
 +0s  expect ready within 5P

@@ -1,5 +1,5 @@
 # With a production file: a switchover, and a snapshot, whose restoring loses what was written since.
-# ringleader run vault-config.ring --max-lost 100000 --timeouts short --config tests/systems/configs/vault.hcl -- vault
+# ringleader run vault-config.ring --max-lost 100000 --timeouts short --config tests/data/configs/vault.hcl -- vault
 +0s  resign leader
 +0s  expect leader in others within 10P
 +0s  expect ready within 10P

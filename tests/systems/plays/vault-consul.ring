@@ -1,5 +1,5 @@
 # The active node loses its lock while the Consul agent beside it is cut off from the server.
-# ringleader run vault-consul.ring --set kinds=C=witness --timeouts short --config tests/systems/configs/vault-consul.json -- vault
+# ringleader run vault-consul.ring --set kinds=C=witness --timeouts short --config tests/data/configs/vault-consul.json -- vault
 +0s  isolate A
 +0s  expect leader B within 15P
 +0s  heal

@@ -29,7 +29,7 @@ SEEDS_APART = 100000
 PYTHON = [sys.executable, "-S"]
 WITH_RECOVERY = ["-n", "3..5", "--recover", "2s"]
 
-# The folders of tests/bugs, each with its program. The earlier build is timed only on the first.
+# The folders of tests/data/bugs, each with its program. The earlier build is timed only on the first.
 COLLECTIONS = {"raft": "raft.py", "paxos-lease": "paxos_lease.py", "zab": "zab.py", "store-lock": "store_lock.py"}
 
 CRASHES = {"release-raises"}
@@ -200,7 +200,7 @@ def tell_sums(title, table, with_earlier):
 
 
 def mistakes_of(folder):
-    paths = sorted(glob.glob(f"tests/bugs/{folder}/scenarios/*.ring"))
+    paths = sorted(glob.glob(f"tests/data/bugs/{folder}/scenarios/*.ring"))
     names = [os.path.basename(path)[: -len(".ring")] for path in paths]
     return {name: (WITH_RECOVERY, node(f"bugs/{folder}/{COLLECTIONS[folder]}", name)) for name in names}
 

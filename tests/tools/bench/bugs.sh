@@ -1,5 +1,5 @@
 #!/bin/bash
-# How soon `test` finds the mistakes of tests/bugs and other broken programs and rules, beside `test`
+# How soon `test` finds the mistakes of tests/data/bugs and other broken programs and rules, beside `test`
 # of an earlier commit; and that correct programs pass it for ten minutes.  See bugs.py.
 set -u
 cd "$(dirname "$0")/../../.." || exit 2

@@ -76,7 +76,7 @@ part_raft() {
 
 part_prevote() {
     rm -f "$work/new"
-    for _ in $(seq "$pairs"); do measure new "$program test --only model -n 3 --format json -- perl tests/nodes/large/pre-vote.pl"; done
+    for _ in $(seq "$pairs"); do measure new "$program test --only model -n 3 --format json -- perl tests/data/nodes/large/pre-vote.pl"; done
     echo "\`test --only model -n 3\` of a Raft with pre-vote | $(median new 1) s | $(grep -o '"complete":[a-z]*' "$work/new.json" | tail -n 1), $(field states "$work/new.json") states; commit $short comes to no end, and is not run"
 }
 
@@ -99,9 +99,9 @@ say_rows() { # WHICH
 part_prove() {
     rm -f "$work"/{old,new,today}
     for _ in $(seq "$pairs"); do
-        rows_of old "$earlier check" "$source/tests/prove/README.md"
-        rows_of new "$program test --only model" "$source/tests/prove/README.md"
-        rows_of today "$program test --only model" tests/prove/README.md
+        rows_of old "$earlier check" "$source/tests/oracles/prove/README.md"
+        rows_of new "$program test --only model" "$source/tests/oracles/prove/README.md"
+        rows_of today "$program test --only model" tests/oracles/prove/README.md
     done
     say_rows "that commit's rows of \`make prove\` in which nothing is broken"
     mv "$work/today" "$work/new"

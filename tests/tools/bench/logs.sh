@@ -47,7 +47,7 @@ compare() { # WHAT FILE...
 # These logs are short: much of each figure is the start of a process.
 for series in etcd etcd-json redis zookeeper consul mongodb rabbitmq nats kubernetes keepalived; do
     mkdir "$work/$series"
-    cp tests/logs/series/$series/*.log.gz "$work/$series"
+    cp tests/data/logs/series/$series/*.log.gz "$work/$series"
     gzip -d "$work/$series"/*.gz
     compare "the series $series" "$work/$series"/*.log
 done

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""long_log.py KIND SERIES BYTES FOLDER: long logs made from one of tests/logs/series.
+"""long_log.py KIND SERIES BYTES FOLDER: long logs made from one of tests/data/logs/series.
 
 The kinds are
     quiet      before the series, the lines that no rule fits, repeated on many days
@@ -103,7 +103,7 @@ def busy_lines(series, now, byte_count):
 
 def main(kind, series, byte_count, folder):
     logs = {path.stem: gzip.decompress(path.read_bytes()).decode()
-            for path in sorted(pathlib.Path("tests/logs/series", series).glob("*.log.gz"))}
+            for path in sorted(pathlib.Path("tests/data/logs/series", series).glob("*.log.gz"))}
     day = day_of(logs["A.log"])
     repeated = logs
     if kind == "quiet":

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "all_subjects.h"
+#include "unit/all_subjects.h"
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/rng.h"

@@ -1,0 +1,238 @@
+#!/usr/bin/env python3
+"""Plays a pass, a failure and an interruption through run, survey and test, in each format.
+
+Each output is read back.  Its verdict must be that of the exit code, and its numbers those of its
+own trace and, on the simulator, of the other formats.  `explain` must tell the same of the saved
+JSON and of the trace.  No signal ends `explain`, so for it an interruption is OPEN.
+"""
+import json
+import os
+import re
+import signal
+import subprocess
+import time
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from pathlib import Path
+from xml.etree import ElementTree
+
+PATIENCE_S = 300
+NOTEBOOK = Path('tests/data/systems/notebook.py').resolve()
+VERDICTS = {0: 'PASS', 1: 'FAIL', 3: 'OPEN', 130: 'ERROR'}
+NUMBERS = {'failover_us': 'failover', 'downtime_us': 'downtime', 'split_brain_us': 'split brain',
+           'lost_writes': 'lost write'}
+SCENARIOS = {'easy': '1s partition A | B C D E\n+0s expect leader B within 5s\n',
+             'split': 'quorum none\n1s partition A | B C D E\n3s heal\n8s end\n',
+             'endless': '1000000s end\n'}
+
+
+@dataclass
+class Case:
+    command: str
+    exit: int
+    run: str  # the run whose numbers are compared
+    trace: str = None  # of that run
+    cue: tuple = None  # SIGINT is sent as soon as a file of this pattern has these bytes
+    has_numbers: str = 'text json junit tap'  # the formats that show the numbers of that run
+
+
+RUN = 'run --engine sim --seed 1 --jobs 1'
+SURVEY = 'survey -n 2 --only kill --set failover=1s,fault-time'
+TEST = 'test -n 3 --jobs 1 --only scenarios,random'
+CASES = [
+    Case(f'{RUN} ../easy.ring --trace ../easy.jsonl', 0, 'easy', '../easy.jsonl'),
+    Case(f'{RUN} ../split.ring', 1, 'split', 'ringleader-failure-1/split.jsonl'),
+    Case(f'{RUN} ../easy.ring ../endless.ring --speed 10 --trace ../%.jsonl', 130, 'easy',
+         '../easy.jsonl', cue=('endless.jsonl', b'')),
+    Case(f'{SURVEY}=1s --trace ../%.jsonl -- NOTEBOOK no-sync', 0, 'kill', '../kill.jsonl'),
+    Case(f'{SURVEY}=1s -- NOTEBOOK no-sync forgetful', 1, 'kill', 'ringleader-failure-1/kill.jsonl'),
+    Case(f'{SURVEY}=10m --trace ../%.jsonl -- NOTEBOOK no-sync', 130, 'kill', '../kill.jsonl',
+         cue=('tmp/**/*.jsonl', b'"kill '), has_numbers='json tap'),
+    Case(f'{TEST} --seeds 1..20', 0, 'leader-dies', has_numbers='json junit tap'),
+    Case('test --only scenarios --break vote-timeout', 1, 'leader-dies',
+         'ringleader-failure-1/leader-dies.jsonl'),
+    Case(f'{TEST} --time 60m --keep ../all', 130, 'leader-dies', '../all/leader-dies.jsonl',
+         cue=('all/leader-dies.ring', b''), has_numbers='json junit tap'),
+]
+
+
+# ---- Each reader returns the verdict of the whole, and the numbers of one run. ----
+
+def numbers_in_words(text):
+    line = re.search(r'.*failover.* · .*', text)
+    if line is None:
+        return None
+
+    def find(name):
+        found = re.search(rf'{name} ([\d.]+ m?s)|([\d,]+) {name}', line[0])
+        return found[1] or found[2] if found else '0'
+
+    numbers = {key: find(name) for key, name in NUMBERS.items()}
+    lost = re.search(r'([\d,]+) of [\d,]+ acknowledged writes? lost', text)
+    return {**numbers, 'lost_writes': lost[1]} if lost else numbers  # if the reason has it, the line has not
+
+
+def numbers_in_table(text, run):
+    rows = [re.split(r'  +', line.strip()) for line in text.splitlines()]
+    heads, cells = (next((row for row in rows if row[0] == first), []) for first in ('fault', run))
+    return {key: cell.rstrip('+') if cell[0].isdigit() else '0' for key, name in NUMBERS.items()
+            for head, cell in zip(heads, cells) if head.startswith(name)}
+
+
+def read_text(text, run):
+    verdicts = re.findall(r'^(PASS|FAIL|OPEN|ERROR) ', text, re.M)
+    return verdicts[-1], numbers_in_table(text, run) or numbers_in_words(text)
+
+
+def read_json(text, run):
+    results = json.loads(text)
+    assert results['verdict'] == VERDICTS[results['exit']]
+
+    summary, = (entry['summary'] for entry in results['runs'] if entry['name'] == run)
+    return results['verdict'], {key: summary[key] for key in NUMBERS}
+
+
+def read_junit(text, run):
+    suite = ElementTree.fromstring(text)
+    tests, failures, errors = (len(list(suite.iter(tag))) for tag in ('testcase', 'failure', 'error'))
+    assert [tests, failures, errors] == [int(suite.get(key)) for key in ('tests', 'failures', 'errors')]
+
+    test = suite.find(f'testcase[@name="{run}"]')
+    output = '\n'.join(part.get('message') or part.text for part in test)
+    return 'FAIL' if failures else 'OPEN or ERROR' if errors else 'PASS', numbers_in_words(output)
+
+
+TAP_TO_JSON = r'''
+    my ($parser, @tests) = TAP::Parser->new({ tap => join '', <STDIN> });
+    while (my $line = $parser->next) {
+        die $line->raw if $line->is_unknown;
+        push @tests, { name => $line->description, ok => $line->is_ok ? 1 : 0 } if $line->is_test;
+        $tests[-1]{yaml} = $line->data if $line->is_yaml;
+    }
+    die $parser->parse_errors if $parser->parse_errors;
+    print encode_json(\@tests);
+'''
+
+
+def read_tap(text, run):
+    tests = json.loads(subprocess.check_output(
+        ['perl', '-MTAP::Parser', '-MJSON::PP', '-e', TAP_TO_JSON], input=text.encode()))
+    verdicts = ['PASS'] + [test['yaml']['verdict'] for test in tests if not test['ok']]
+
+    summary, = (test['yaml']['summary'] for test in tests if test['name'] == f'- {run}')
+    return verdicts[-1], {key: json.loads(summary[key]) for key in NUMBERS}
+
+
+READERS = {'json': read_json, 'text': read_text, 'junit': read_junit, 'tap': read_tap}
+
+
+# ---- playing ----
+
+def has_cue(folder, pattern, wanted):
+    try:
+        return any(wanted in path.read_bytes() for path in folder.glob(pattern))
+    except OSError:  # temporary files come and go
+        return False
+
+
+def play(case, form, folder):
+    """Returns the exit code and the output.  The command runs in folder/work."""
+    for name in 'work', 'tmp':
+        (folder / name).mkdir(parents=True)
+    for name, lines in SCENARIOS.items():
+        (folder / f'{name}.ring').write_text(lines)
+
+    command, *words = (NOTEBOOK if word == 'NOTEBOOK' else word for word in case.command.split())
+    with open(folder / 'out', 'w') as out, open(folder / 'errors', 'w') as errors:
+        process = subprocess.Popen(['ringleader', command, '--format', form, *words],
+                                   cwd=folder / 'work', stdout=out, stderr=errors,
+                                   env={**os.environ, 'TMPDIR': str(folder / 'tmp')})
+    try:
+        deadline = time.monotonic() + PATIENCE_S
+        while case.cue and process.poll() is None and not has_cue(folder, *case.cue):
+            assert time.monotonic() < deadline, f'never seen: {case.cue}'
+            time.sleep(0.1)
+        if case.cue:
+            process.send_signal(signal.SIGINT)
+        code = process.wait(PATIENCE_S)
+    finally:
+        process.kill()
+
+    code = 128 - code if code < 0 else code
+    output = (folder / 'out').read_text('utf-8')
+    assert code == case.exit, f'{form}: exit {code}\n{output}{(folder / "errors").read_text("utf-8")}'
+    return code, output
+
+
+def explain(path, form, folder):
+    done = subprocess.run(['ringleader', 'explain', '--format', form, path], cwd=folder / 'work',
+                          capture_output=True, encoding='utf-8', timeout=PATIENCE_S)
+    return done.returncode, done.stdout
+
+
+# ---- comparing ----
+
+def is_same_number(shown, exact):
+    """What is written for people is right to its last digit, and has no number for "none"."""
+    if not isinstance(shown, str):
+        return shown == exact
+
+    digits, _, unit = shown.replace(',', '').partition(' ')
+    last_digit = {'': 1, 'ms': 10**3, 's': 10**6}[unit] // 10**len(digits.partition('.')[2])
+    return abs(int(digits.replace('.', '')) * last_digit - (exact or 0)) < last_digit
+
+
+def compare(form, outcome, run, due_exit, due_numbers):
+    code, output = outcome
+    assert code == due_exit, f'{form}: exit {code}, not {due_exit}\n{output}'
+
+    verdict, numbers = READERS[form](output, run)
+    assert VERDICTS[code] in verdict, f'{form}: {verdict}, but exit {code}\n{output}'
+    for key, due in due_numbers.items():
+        assert numbers and is_same_number(numbers[key], due), f'{form}: {key} is not {due}\n{output}'
+
+
+def check(case, plays):
+    """`plays` has the folder and the future outcome of each format."""
+    saved_folder, saved = plays['json']
+    _, saved_numbers = read_json(saved.result()[1], case.run)
+    is_simulated = not case.command.startswith('survey')
+    retold_exit = 3 if case.cue else case.exit
+    trace_exit = 0 if case.cue and is_simulated else retold_exit  # a later run was interrupted
+
+    for form, (folder, future) in plays.items():
+        outcome, numbers = future.result(), saved_numbers
+        if not is_simulated:
+            _, numbers = read_json(explain(case.trace, 'json', folder)[1], case.trace)
+
+        are_shown = form in case.has_numbers
+        compare(form, outcome, case.run, case.exit, numbers if are_shown else {})
+        compare(form, explain('../out', form, saved_folder), case.run, retold_exit,
+                saved_numbers if are_shown else {})
+        if case.trace:
+            compare(form, explain(case.trace, form, folder), case.trace, trace_exit,
+                    numbers if are_shown else {})
+
+        left = os.listdir(folder / 'work') + os.listdir(folder / 'tmp')
+        assert left == ['ringleader-failure-1'] * (case.exit == 1), f'{form}: has left {left}'
+
+    # The transcript shows that there was something to compare.
+    facts = [f'{key} {number if is_simulated else "N"}' for key, number in saved_numbers.items()
+             if number and (is_simulated or (not case.cue and key != 'failover_us'))]
+    print(f'{case.command.split()[0]}: {VERDICTS[case.exit]}', f'exit {case.exit}', *facts, sep=', ')
+
+
+def main():
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # or children may inherit "ignore"
+
+    with ThreadPoolExecutor(len(CASES) * len(READERS)) as pool:
+        def start(case, form):
+            folder = Path(f'{CASES.index(case)}-{form}').resolve()
+            return folder, pool.submit(play, case, form, folder)
+
+        plays = [{form: start(case, form) for form in READERS} for case in CASES]
+        for case, its_plays in zip(CASES, plays):
+            check(case, its_plays)
+
+
+main()

@@ -1,0 +1,112 @@
+#!/usr/bin/env python3
+"""Holds what ringleader says against what its traces show.
+
+    tests/oracles/claims/check.py                           a few runs of each kind, every surface
+    tests/oracles/claims/check.py --scale 100 --jobs 2      a hundred times as many
+    tests/oracles/claims/check.py --only story built-in:17 fickle:1..50 redis-partition --keep /tmp/runs
+
+A surface is a module beside this file that is named in SURFACES.  Its function `check(run, world)` gets a runs.Run and
+its world.World.  It makes ringleader speak, and yields a text for each sentence that is false or that it does not know.
+
+The surfaces in COMMANDS play runs of their own, such as configurations:7.  Their `check(run, seed, read)` gets a Run without a
+trace, and the function that makes a World of a trace.
+"""
+import argparse
+import importlib
+import multiprocessing
+import re
+import shutil
+import sys
+import tempfile
+import traceback
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+
+import runs
+from world import World
+
+SURFACES = ["story", "narration", "verdict", "dashboard", "reports", "why", "tap"]
+COMMANDS = ["configurations", "search"]
+RUNS_AT_SCALE_1 = {"built-in": 8, "fickle": 6, "held": 1, "program": 1, "configurations": 1, "search": 1}
+
+
+def expand(name):
+    """built-in:1..3 stands for three names."""
+    kind, _, seeds = name.partition(":")
+    first, dots, last = seeds.partition("..")
+    return [f"{kind}:{seed}" for seed in range(int(first), int(last) + 1)] if dots else [name]
+
+
+def spoiled(trace):
+    """A copy of the trace in which A and B have changed places, so that most of what is said about it is false."""
+    header, rest = Path(trace).read_text("utf-8").split("\n", 1)
+    copy = Path(trace).with_name("spoiled.jsonl")
+    copy.write_text(header + "\n" + re.sub(r"\b[AB]\b", lambda found: "AB"[found[0] == "A"], rest), "utf-8")
+    return copy
+
+
+def surfaces_of(name, only):
+    kind = name.partition(":")[0]
+    return [surface for surface in ([kind] if kind in COMMANDS else SURFACES) if not only or surface in only]
+
+
+def complaints_about(job):
+    name, surfaces, parent, keeps, spoils = job
+    folder = Path(parent) / name.replace(":", "-")
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir()
+    found = []
+
+    def read(trace):
+        return World(spoiled(trace) if spoils else trace)
+
+    try:
+        kind, _, seed = name.partition(":")
+        run = runs.Run(name, folder) if kind in COMMANDS else runs.make(name, folder)
+        about = (int(seed), read) if kind in COMMANDS else (read(run.trace),)
+        for surface in surfaces:
+            run.random.seed(f"{name} {surface}")
+            found += [f"{name} {surface}: {text}" for text in importlib.import_module(surface).check(run, *about)]
+    except Exception:
+        found.append(f"{name}: {traceback.format_exc()}")
+    if not (keeps and found):
+        shutil.rmtree(folder)
+    return found
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("names", nargs="*", help="the runs; by default some of each kind, and all recordings")
+    parser.add_argument("--only", action="append", metavar="SURFACE", help="check only this surface (repeatable)")
+    parser.add_argument("--scale", type=int, default=1, help="how many times as many random runs")
+    parser.add_argument("--jobs", type=int, default=1)
+    parser.add_argument("--most", type=int, default=20, help="how many complaints are printed")
+    parser.add_argument("--keep", metavar="FOLDER", help="keep the runs with a complaint there")
+    parser.add_argument("--spoil", action="store_true", help="test the checks: say which notice a falsified trace")
+    options = parser.parse_args()
+
+    patterns = options.names or [f"{kind}:1..{count * options.scale}" for kind, count in RUNS_AT_SCALE_1.items()]
+    names = [name for pattern in patterns for name in expand(pattern)] + ([] if options.names else runs.recordings())
+    with tempfile.TemporaryDirectory() as scratch, multiprocessing.Pool(options.jobs) as pool:
+        parent = Path(options.keep or scratch).resolve()
+        parent.mkdir(parents=True, exist_ok=True)
+        if any(name.startswith(("fickle:", "held:", *COMMANDS)) for name in names):
+            runs.compile_nodes(parent)
+        jobs = [(name, surfaces, parent, bool(options.keep), options.spoil) for name in names
+                if (surfaces := surfaces_of(name, options.only))]
+        found = [text for texts in pool.imap(complaints_about, jobs) for text in texts]
+
+    if options.spoil:
+        for surface in dict.fromkeys(surface for _, surfaces, *_ in jobs for surface in surfaces):
+            print(surface, "notices" if any(re.match(rf"\S+ {surface}: .*false", text) for text in found) else "is blind")
+        return 0
+
+    for text in found[:options.most]:
+        print(text)
+    print(f"{len(found)} false or unknown sentences" if found else "no false sentence")
+    return bool(found)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,219 @@
+#!/usr/bin/env python3
+"""Plays lessons in one dashboard at 80x24, with the keys that their pages name.
+
+    lessons.py course          the course, from lesson to lesson with Enter
+    lessons.py shuffled SEED   all lessons in a random order, each opened from the library
+
+Each order is played twice: as the pages say, and with a wrong key on every page, after a fault
+has made each lesson start again.  Prints what is amiss, and how many pages were read.
+"""
+import difflib
+import json
+import random
+import re
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+SCENARIOS = Path(__file__).resolve().parents[3] / "assets" / "scenarios"
+
+# What a page says, and what the ring above it has to show when the page is left.
+SHOWN = {
+    "The node with the star leads": ["★ A leads", "vote: A"],
+    "Step forward a few times": ["♥ A"],
+    "it got two of three votes": ["★ B leads term 2", "2 of 3"],
+    "starts in term 1": ["term 1", "★ B leads term 2"],
+    "No term is used twice": ["★ A leads term 3"],
+    "Two votes are too few": ["no leader", "3 of 4", "2 live"],
+    "If half were enough": ["no leader", "AB 2/4", "CD 2/4"],
+    "assumes that all nodes learn of each death": ["quorum 3 of 4"],
+    "is the one that you know": ["quorum majority", "quorum none"],
+    "A client is a program": ["acknowledged by A", "acknowledged by C", "no answer"],
+    "had to give way": ["write LOST", "write kept"],
+    "stays marked UNSAFE": ["UNSAFE"],
+    "The last line of each cluster": ["downtime", "split brain"],
+    "stopped at the timeout": ["STOPPED", "◇ B starts", "A ‖ paused"],
+    "lease has just expired": ["STOPPED", "no leader", "the votes for A expire"],
+    "calls it unsafe": ["UNSAFE"],
+    "in spite of the majority": ["SPLIT BRAIN"],
+    "That is called fencing": ["refused a write of A"],
+    "That is a split vote": ["A ◆ candidate", "B ◆ candidate", "C ◆ candidate"],
+    "Two nodes claim to lead": [" and ", " lead "],
+    "C still leads by its slow clock": ["SPLIT BRAIN"],
+    "these messages have left": ["◇ A", "◇ B", "◇ C", "◇ D", "◇ E"],
+    "where A dropped it": ["∅ E"],
+    "only ◇ A is left": ["∅ B", "◇ A"],
+    "This delays the failover": ["◇ C starts", "vote: A"],
+}
+
+# Keys that only leave the screen of a lesson.
+WRONG = [", ,", "W", "< Space", "y Esc"]
+
+# Faults, and the commands for which a page would allow them after all.
+FAULTS = {"key i": "isolate partition heal", "key , , i": "isolate partition heal",
+          'type ":loss 10"\nkey Enter': "loss"}
+
+# This note marks the trace of a lesson that has to start again.
+INTERRUPTED = "an unasked fault follows"
+
+# One thing to do, in parentheses that begin with "press" or "type".
+DEED = re.compile(r"(?<=type ):.*?(?= and press Enter)|\bp and (?:then )?Enter"
+                  r"|\b(?:[1-9] and )?[Kkrsih]\b")
+
+
+def sections():
+    found = {}
+    for line in (SCENARIOS / "menu.txt").read_text().splitlines():
+        if line.startswith("["):
+            names = found.setdefault(line.strip("[]"), [])
+        elif line and not line.startswith("#"):
+            names.append(line)
+    return found
+
+
+def pages(name):
+    """Each is its text, and the statements below it."""
+    found, says = [], False
+    for line in (SCENARIOS / f"{name}.ring").read_text().splitlines():
+        if line.startswith("say ") and not says:
+            found.append(["", []])
+        says = line.startswith("say ")
+        if says:
+            found[-1][0] += line[4:] + " "
+        elif line and found and not re.match("needs|suits|demands", line):
+            found[-1][1].append(re.sub(r"^\+0s +(built-in )?", "", line))
+    return found
+
+
+def deeds(text):
+    """What the text tells its reader to do to the ring, as lines of a script."""
+    for deed in DEED.findall(" ".join(re.findall(r"\((?:press|type) .*?\)", text))):
+        if deed.startswith(":"):
+            yield f'type "{deed}"\nkey Enter'
+        else:
+            yield "key " + re.sub("and |then ", "", deed)
+
+
+def steps(text, statements, chance):
+    """What the last line of the page comes to say, each time with what to do then."""
+    todo, turns, asked = deeds(text), True, False
+    for statement in statements:
+        verb, _, rest = statement.partition(" ")
+        if verb == "ask":
+            names = re.findall(r"\b[A-J]\b", rest) if re.match("kill|revive", rest) else []
+            yield f"your turn: {rest.split()[0]}", "\n".join(next(todo) for _ in names or [0])
+            turns = True
+        elif statement == "wait key":
+            yield "Enter to continue", "key Enter"
+            turns = False
+        elif verb == "wait":
+            yield f"your turn: press {rest[4:]}", f"key {rest[4:]}\nsleep 400ms"
+            turns = False
+        elif verb == "choice" and not asked:
+            yield "what do you think?", f"key {chance.choice('12')}"
+            turns, asked = False, True
+        elif verb == "riddle":
+            yield "your turn, with any keys", "key Enter"
+            turns = False
+        elif verb == "expect" or verb.startswith("+"):
+            turns = True
+    if turns:
+        yield "▸ Enter", "key Enter"
+
+
+def go_wrong(statements, chance):
+    """`t` leaves the lesson's screen for sure, so that it always takes one Enter to return."""
+    keys = [keys for keys in WRONG if f"wait key {keys[0]}" not in statements]
+    return (f"key {chance.choice(keys)}\nsleep 3s\nkey t\nwait \"Enter\"\nkey Enter\n"
+            "wait-not \"Enter returns\"")
+
+
+def interrupt(statements, chance):
+    """A fault that the page does not ask for, and the Enter that starts the lesson again."""
+    verbs = {line.split()[1] for line in statements if line.startswith("ask")}
+    faults = [fault for fault, right in FAULTS.items() if not verbs & set(right.split())]
+    return (f'type ":note {INTERRUPTED}"\nkey Enter\n{chance.choice(faults)}\nsleep 3s\n'
+            'wait "Enter starts the lesson again"\nkey Enter')
+
+
+def script(name, wrong, chance, interrupted_page=None):
+    lines, all_pages = [], pages(name)
+    for number, (text, statements) in enumerate(all_pages, 1):
+        lines.append(f'wait "─ {name}: "\nwait "page {number} of {len(all_pages)} ─"')
+        todo = list(steps(text, statements, chance))
+        for i, (wanted, keys) in enumerate(todo):
+            last = number == len(all_pages) and i == len(todo) - 1
+            wait = f'wait "{"Enter" if last else wanted}"' if not last else 'wait-not "watch ..."'
+            lines.append(wait)
+            if number == interrupted_page:
+                return lines + [interrupt(statements, chance)]
+            if wrong and i == 0:
+                lines += [go_wrong(statements, chance), wait]
+            if i == len(todo) - 1 and not interrupted_page:
+                lines.append("sleep 100ms\nscreen -")
+            lines.append(keys)
+    return lines
+
+
+def play(names, course, wrong, seed):
+    """The screens at the ends of all pages, and what was done to the lessons' own rings."""
+    chance, lines = random.Random(seed), ["timeout 90s", "key ="]
+    for name in names:
+        if not course:
+            title = (SCENARIOS / f"{name}.ring").read_text()[2:32]
+            lines += ["key L /", f"type {name}", f'click "{title}"']
+        if wrong:
+            lines += script(name, False, chance, chance.randint(1, len(pages(name))))
+        lines += script(name, wrong, chance)
+    with tempfile.TemporaryDirectory() as folder:
+        run = subprocess.run(["ringleader", "--no-terminal", "--engine", "sim", "--seed", "1",
+                              "--size", "80x24", "--keys", "-", "--trace", f"{folder}/t"]
+                             + names[:course], input="\n".join(lines + ["quit\n"]), text=True,
+                             stdout=subprocess.PIPE, check=False)
+        if run.returncode != 0:
+            sys.exit(f"{'with' if wrong else 'without'} wrong keys: exit {run.returncode}")
+        traces = sorted(Path(folder).iterdir(), key=lambda path: int(path.name[2:] or 1))
+        traces = [path for path in traces if INTERRUPTED not in path.read_text()]
+        events = [json.loads(line) for path in traces for line in path.open()
+                  if re.search('"event":"(command|expect)"', line)]
+    rows = run.stdout.splitlines()
+    screens = [rows[i:i + 24] for i in range(0, len(rows), 24)]
+    # In Raft it is chance who leads, and so who is cut off.
+    return screens, [(re.sub("^partition.*", "partition", event["text"]), event.get("met", True))
+                     for event in events]
+
+
+def judge(texts, screens, done):
+    assert len(texts) == len(screens)
+    for text, rows in zip(texts, screens):
+        ring = "\n".join(rows[:16] + rows[21:])
+        missing = [word for says, words in SHOWN.items() if says in text
+                   for word in words if word not in ring]
+        if missing or re.search(r"not so:|\b[SL][1-8]\b", "\n".join(rows)):
+            print(f"not borne out: {missing}", *rows, sep="\n")
+    for text, met in done:
+        if not met:
+            print("not met:", text)
+
+
+def main():
+    course, menu = sys.argv[1] == "course", sections()
+    seed = 1 if course else int(sys.argv[2])
+    names = menu["course"] + ([] if course else menu["more lessons"])
+    if not course:
+        random.Random(seed).shuffle(names)
+    texts = [text for name in names for text, _ in pages(name)]
+    if not course:
+        assert all(any(says in text for text in texts) for says in SHOWN), "a page has changed"
+    right, wrong = (play(names, course, wrong, seed) for wrong in (False, True))
+    judge(texts, *right)
+    judge(texts, *wrong)
+    if right[1] != wrong[1]:
+        print("wrong keys have reached a lesson's own ring:",
+              *difflib.unified_diff(*([text for text, _ in run[1]] for run in (right, wrong))),
+              sep="\n")
+    print(f"{len(names)} lessons, {len(texts)} pages")
+
+
+main()

@@ -1,0 +1,80 @@
+#!/usr/bin/env python3
+"""tests/oracles/logs/cases.py [CASE...] - holds the answer of `ringleader explain` against cases/CASE/expect.
+
+Each line of `expect` is a statement about the answer for the case's *.log and *.log.gz:
+
+    system = patroni                                     a field has this value
+    leaders: node = pg1, until ~ T19:50:0[6-9]           some entry of a list has all of these
+    failovers: cause.name = lag, length_s > 60           a dot leads into an object
+    troubles.0.name = lag                                or into a list
+    no leaders: ended = false                            `no` denies a statement
+    no two_leaders:                                      the list is empty
+
+The fields are those of the JSON with -v, and two more: `incidents` joins the lists of all kinds
+of incidents, and `text` is the brief answer as one line.
+
+`~` searches for a regular expression, and `<` and `>` compare numbers.  A line that begins with #
+is a comment.  Prints each statement that does not hold, and then exits with 1.
+"""
+import json
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+CASES = Path(__file__).resolve().parents[2] / "data/logs/cases"
+INCIDENTS = ("open", "two_leaders", "failovers", "elections", "without_leader")
+
+
+def satisfies(value, condition):
+    path, operator, wanted = re.fullmatch(r"([\w.]*) ?([=~<>]) (.*)", condition).groups()
+    for key in filter(None, path.split(".")):
+        if isinstance(value, list):
+            value = {str(index): entry for index, entry in enumerate(value)}
+        value = (value or {}).get(key)
+
+    text = value if isinstance(value, str) else json.dumps(value)
+    if operator == "=":
+        return text == wanted
+    if operator == "~":
+        return re.search(wanted, text) is not None
+    if value is None:
+        return False
+    return value < float(wanted) if operator == "<" else value > float(wanted)
+
+
+def holds(answer, statement):
+    if statement.startswith("no "):
+        return not holds(answer, statement[3:])
+
+    of_list = re.fullmatch(r"(\w+): ?(.*)", statement)
+    if not of_list:
+        return satisfies(answer, statement)
+
+    name, rest = of_list.groups()
+    conditions = re.split(r", (?=[\w.]+ [=~<>] )", rest) if rest else []
+    return any(all(satisfies(entry, one) for one in conditions) for entry in answer[name])
+
+
+def explain(case, *options):
+    logs = sorted(file.name for pattern in ("*.log", "*.log.gz") for file in case.glob(pattern))
+    return subprocess.check_output(["ringleader", "explain", *options, *logs], cwd=case, text=True)
+
+
+def failures(case):
+    answer = json.loads(explain(case, "-v", "--format", "json"))
+    answer["incidents"] = [incident for kind in INCIDENTS for incident in answer[kind]]
+    answer["text"] = re.sub(r"\s*\n\s*(> )?", " ", explain(case))
+    statements = (case / "expect").read_text().splitlines()
+    return [one for one in statements if one and one[0] != "#" and not holds(answer, one)]
+
+
+def main():
+    names = sys.argv[1:] or sorted(case.name for case in CASES.iterdir() if case.is_dir())
+    wrong = [f"{name}: NOT {one}" for name in names for one in failures(CASES / name)]
+    print("\n".join(wrong) or "all statements hold")
+    return bool(wrong)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,176 @@
+"""A second reader of lines, stamps and rules, which shares nothing with the program's."""
+import calendar
+import json
+import re
+from collections import namedtuple
+from functools import lru_cache
+from pathlib import Path
+
+from recorded import read_lines
+
+SYSTEMS = Path(__file__).resolve().parents[3] / "src/adapters/logs"
+DAY_S = 86400
+
+# ---- stamps
+
+MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split()
+MONTH = "(?P<month>" + "|".join(MONTHS) + ")[a-z]*"
+DATES = [re.compile(date + r"[ T@,:_-]+$") for date in (
+    r"(?P<year>\d{4})[-/.](?P<month>\d\d)[-/.](?P<day>\d\d)",
+    r"(?P<month>\d\d?)/(?P<day>\d\d?)/(?P<year>\d{4})",
+    r"(?P<day>\d\d?)[ -]" + MONTH + r"(?:[ -](?P<year>\d{4}))?",
+    MONTH + r" +(?P<day>\d\d?)(?:[a-z]*,? (?P<year>\d{4}))?",
+    r"(?P<month>\d\d?)月 +(?P<day>\d\d?)",
+    r"(?:[IWEF]|\b\d\d)(?P<month>[01]\d)(?P<day>\d\d)")]
+TIME = re.compile(r"(?<!\d)(\d?\d):(\d\d):(\d\d(?:[.,]\d+)?)"
+                  r"( ?[+-]\d\d(?::?\d\d)?\b|Z| UTC| GMT| CES?T)?")
+NAMED_ZONES = {"Z": "+00", " UTC": "+00", " GMT": "+00", " CET": "+01", " CEST": "+02"}
+EPOCH = re.compile(r'(?:^|"ts": ?)(1\d{9}(?:\.\d+)?|1\.\d+e\+?09)')
+
+
+def east_s(zone):
+    sign, hours, minutes = re.search(r"([+-])(\d\d):?(\d*)", NAMED_ZONES.get(zone, zone)).groups()
+    return int(sign + "1") * (int(hours) * 3600 + int(minutes or 0) * 60)
+
+
+def stamps_in(text, year, local_s=0):
+    """Each time in a line, in seconds since 1970, or since midnight if it has no date.  One without
+    a zone is `local_s` east of UTC."""
+    stamps = [float(number) for number in EPOCH.findall(text)]
+    for time in TIME.finditer(text):
+        hour, minute, second, zone = time.groups()
+        stamp = int(hour) * 3600 + int(minute) * 60 + float(second.replace(",", "."))
+        stamp -= east_s(zone) if zone else local_s
+        before = text[:time.start()][-30:]
+        date = next(filter(None, (form.search(before) for form in DATES)), None)
+        if date:
+            month = MONTHS.index(date["month"]) + 1 if date["month"] in MONTHS else date["month"]
+            day = (date.groupdict().get("year") or year, month, date["day"], 0, 0, 0)
+            stamp += calendar.timegm(tuple(map(int, day)))
+        stamps.append(stamp)
+    return stamps
+
+
+# ---- lines
+
+STAMP_KEYS = ("ts", "timestamp", "@timestamp", "$date")
+
+
+@lru_cache(None)
+def lines_of(path):
+    return [re.sub(r"\x1b\[[\d;]*m", "", line).rstrip() for line in read_lines(path)]
+
+
+@lru_cache(None)
+def local_zone_s(path):
+    """A line shows the zone of its file if it has one time both without a zone and with one."""
+    for line in lines_of(path):
+        if [bool(time[3]) for time in TIME.findall(line)[:2]] == [False, True]:
+            local, universal = stamps_in(line, 2000)[:2]
+            off_s = (local - universal + DAY_S / 2) % DAY_S - DAY_S / 2
+            if abs(off_s - round(off_s / 1800) * 1800) < 2:
+                return round(off_s / 1800) * 1800
+    return 0
+
+
+@lru_cache(None)
+def stamps_at(path, number, year):
+    """A line without a stamp has that of the line before it, or else of the first that has one.
+    What follows the dots of a progress message is not the stamp of that line."""
+    lines = lines_of(path)
+    for index in (*range(number - 1, -1, -1), *range(number, len(lines))):
+        if stamps := stamps_in(lines[index].split("....")[0], year, local_zone_s(path)):
+            return stamps
+    return []
+
+
+def fields_of(record):
+    for key, value in record.items():
+        if isinstance(value, dict):
+            yield from fields_of(value)
+        else:
+            yield key, value if isinstance(value, str) else json.dumps(value, separators=",:")
+
+
+@lru_cache(None)
+def readings_of(line):
+    """The line with its quotes escaped and without, or else its JSON as `message key=value`."""
+    try:
+        record, end = json.JSONDecoder(strict=False).raw_decode(line, line.index('{"'))
+    except ValueError:
+        return [line, re.sub(r'[\\"]"', '"', line)]
+
+    fields = list(fields_of(record))
+    messages = [value for key, value in fields if key in ("msg", "message", "@message", "log")]
+    pairs = " ".join(f"{key}={value}" for key, value in fields if key not in STAMP_KEYS)
+    flat = " ".join([line[:line.index('{"')], *messages[:1], pairs]).replace("\n", " ")
+    return [flat] if line.startswith("{") and end == len(line) else [flat, line]
+
+
+# ---- rules
+
+Rule = namedtuple("Rule", "regex literal means block says has_least")
+NAME = r"[\w\[][\w.:@/*%\]' -]*?"
+FIELDS = {**dict.fromkeys(("me", "who", "as", "w", "ip", "key"), NAME),
+          **dict.fromkeys(("port", "term", "count", "ns", "ms", "s"), r"[\d.]+"),
+          "n": r"[\da-fA-Fx]+", "hex": r"[\da-fA-Fx]+", "long": r"\d[\w.]*", "group": r".+?"}
+TOKEN = re.compile(r"(\.\.\.|\$$|\{(?:%s|[^{}]*\|[^{}]*)\}|\|)" % "|".join(FIELDS))
+
+
+def translate(token, earlier):
+    if token in ("{me}", "{who}"):  # where a name stands twice, it is the same
+        return f"(?P={token[1:-1]})" if token in earlier else f"(?P<{token[1:-1]}>{NAME})"
+    if token in ("...", "|"):  # a bar stands for the stamp
+        return ".*?"
+    if token == "$":
+        return "$"
+    return FIELDS.get(token[1:-1]) or "(?:%s)" % "|".join(map(re.escape, token[1:-1].split("|")))
+
+
+def make_rule(pattern, means, block=None, says=None, has_least=False):
+    parts = TOKEN.split(pattern)
+    regex = "".join(translate(part, parts[:i]) if i % 2 else re.escape(part)
+                    for i, part in enumerate(parts))
+    return Rule(re.compile(regex.removeprefix(".+?")), max(parts[::2], key=len),
+                frozenset(means), block, says, has_least)
+
+
+@lru_cache(None)
+def rules_in(system):
+    """The rule of a block means the kind of that block, such as "cause"."""
+    rules = []
+    for line in lines_of(SYSTEMS / f"{system}.logs"):
+        if found := re.fullmatch(r"(cause|request|obstacle|symptom|step) (\S+)", line):
+            kind, block = found.groups()
+        elif found := re.fullmatch(r" +says +(.*)", line):
+            says, has_least = found[1], False
+        elif re.match(r" +least ", line):
+            has_least = not line.endswith("times")
+        elif found := re.fullmatch(r" +(?:shared-)?line +(.*)", line):
+            rules.append(make_rule(found[1], [kind], block, says, has_least))
+        elif found := re.fullmatch(r"([^#= ].*?)  +(.*)", line):
+            rules.append(make_rule(found[2], found[1].split('"')[0].split()))
+    return rules
+
+
+@lru_cache(None)
+def rules_for(system):
+    """Its own rules, and the blocks of the files that it draws on."""
+    text = (SYSTEMS / f"{system}.logs").read_text()
+    others = " ".join(re.findall(r"^= (?:relies on|borrows|embeds) (.*)", text, re.M)).split()
+    return rules_in(system) + [rule for other in (*others, "machine") for rule in rules_in(other)
+                               if rule.block]
+
+
+def can_say(rule, sentence):
+    return re.search(".*".join(map(re.escape, re.split(r"\{\w+\}", rule.says))), sentence)
+
+
+def matches(rule, line):
+    return any(rule.literal in text and rule.regex.search(text) for text in readings_of(line))
+
+
+@lru_cache(None)
+def search(rule, path):
+    """The numbers of the lines that match."""
+    return [number for number, line in enumerate(lines_of(path), 1) if matches(rule, line)]

@@ -1,0 +1,185 @@
+#!/usr/bin/env python3
+"""Holds what `ringleader explain` tells from the logs of real runs against the truth.
+
+A run is a folder of logs, RUN, with RUN/truth.csv or with its trace in RUN.jsonl or RUN.jsonl.gz.
+Each is also read with logs left out or cut off.  Prints each false statement, and what the answer
+for the whole logs leaves out.  Exits with 1 if a statement about whole logs is false.  The program
+is $RINGLEADER, or the `ringleader` in PATH.
+"""
+import argparse
+import gzip
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+from collections import Counter, defaultdict
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+import variants
+from judge import Truth, Verdict
+from recorded import needed_lines, read_series, read_trace
+
+PROGRAM = os.environ.get("RINGLEADER", "ringleader")
+SYSTEMS = Path(__file__).resolve().parents[3] / "src/adapters/logs"
+# The rules that read a system's logs, where they have another name.
+RULES_OF = {"valkey": "redis", "valkey-cluster": "redis-cluster"}
+# The groups that are not judged: the truth follows a stream or a queue.
+OTHER_ELECTIONS = ("metadata", "RabbitMQ metadata store")
+KINDS = ("leaders", "failovers", "two_leaders")
+
+
+def parse_options():
+    parser = argparse.ArgumentParser(description=__doc__)
+    add = parser.add_argument
+    add("runs", nargs="*", metavar="RUN", help="a run, or a folder with runs at any depth")
+    add("--record", metavar="FOLDER", type=Path,
+        help="test each installed system that has no runs there yet, and judge that folder")
+    add("--systems", nargs="+", metavar="NAME", help="record only these")
+    add("--seeds", default="1..20", help="of the random faults (default: %(default)s)")
+    add("--variant", metavar="PATTERN", default=".*", help="only these, such as without-A")
+    add("--cuts", metavar="SEED", default="1", help="cut the logs at other times")
+    add("--write", metavar="FOLDER", type=Path, help="leave each variant in FOLDER/VARIANT")
+    add("--show", action="store_true", help="print what each node really did")
+    add("--keep", metavar="RUN", type=Path, help="pack the run as a test, under this name")
+    return parser.parse_args()
+
+
+def readable_systems():
+    return [file.stem for file in sorted(SYSTEMS.glob("*.py"))
+            if (SYSTEMS / f"{RULES_OF.get(file.stem, file.stem)}.logs").exists()]
+
+
+def record_seed(system, folder, seed):
+    """Whether the system bears the faults does not matter.  If it is missing, `test` says so."""
+    subprocess.run([PROGRAM, "test", "-q", "--seed", str(seed), "--set", "shrink=no", "--force",
+                    "--keep", folder, "--timeouts", "short", system])
+    for logs in folder.glob(f"seed-{seed}-logs"):
+        logs.rename(folder / f"seed-{seed}")
+
+
+def record(system, folder, seeds):
+    folder.mkdir(parents=True, exist_ok=True)
+    if traces_in(folder):
+        return
+
+    first, _, last = seeds.partition("..")
+    record_seed(system, folder, first)
+    if traces_in(folder):
+        rest = range(int(first) + 1, int(last or first) + 1)
+        with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+            list(pool.map(lambda seed: record_seed(system, folder, seed), rest))
+
+
+def logs_beside(trace):
+    return Path(re.sub(r"\.jsonl(\.gz)?$", "", str(trace)))
+
+
+def traces_in(path):
+    run = logs_beside(Path(path))
+    found = [*run.parent.glob(run.name + ".jsonl*"), *run.rglob("*.jsonl*")]
+    return sorted(trace for trace in found if logs_beside(trace).is_dir())
+
+
+def runs_in(path):
+    """(folder of logs, recording)"""
+    series = [file.parent for file in sorted(Path(path).rglob("truth.csv"))]
+    return ([(folder, read_series(folder)) for folder in series]
+            + [(logs_beside(trace), read_trace(trace)) for trace in traces_in(path)])
+
+
+def keep(trace, logs, place):
+    """Leaves out the events that the judge does not read, and what tells of this machine."""
+    files = {f"{place}/{name}.gz": lines for name, lines in logs.items()}
+    files[f"{place}.jsonl.gz"] = [re.sub(r'"seq":\d+,', "", line) for line in needed_lines(trace)]
+    place.mkdir(parents=True, exist_ok=True)
+    for name, lines in files.items():
+        text = re.sub(r"/(tmp|root|home|work)\b[\w./-]*", "/srv/node", "".join(lines))
+        text = text.replace(os.uname().release, "6.1.0")
+        text = re.sub(r"(Environment Variables: ).*", r"\1HOME, PATH", text)
+        Path(name).write_bytes(gzip.compress(text.encode(), mtime=0))
+
+
+def ask(logs, run):
+    """The answer, or None if the logs are refused, not understood, or about another election."""
+    with tempfile.TemporaryDirectory() as folder:
+        variants.write_logs(logs, folder)
+        done = subprocess.run([PROGRAM, "explain", "--format", "json", folder],
+                              capture_output=True, text=True)
+    if done.returncode not in (0, 2, 3):
+        sys.exit(f"explain: exit {done.returncode}: {done.stderr}")
+    said = json.loads(done.stdout) if done.returncode == 0 else {}
+    if said.get("group") in (*OTHER_ELECTIONS, *run.voters):
+        return None
+    return said if said.get("system") and "leaders" in said else None
+
+
+def show_truth(run):
+    rows = [(time, node, state) for (node, _), some in run.changes.items() for time, state in some]
+    for time, node, state in sorted(rows):
+        print(f"{time - run.zero:6.1f}  {node} {state}")
+
+
+def judge_run(folder, run, options):
+    """Prints the complaints, and returns what is to be counted."""
+    truth, logs, count = Truth(run), variants.read_logs(folder), Counter(runs=1)
+    if options.keep:
+        keep(traces_in(folder)[0], logs, options.keep)
+    if options.show:
+        show_truth(run)
+
+    for name, files in variants.variants_of(logs, run, options.cuts):
+        if not re.fullmatch(options.variant, name):
+            continue
+        if options.write:
+            variants.write_logs(files, options.write / name)
+        said = ask(files, run) or defaultdict(list)
+        verdict, extent = Verdict(truth, said), "whole" if name == "whole" else "cut"
+        complaints = [f"false in {one}" for one in verdict.false_statements()]
+        count[extent, "all"] += sum(len(said[key]) for key in KINDS)
+        count[extent, "some"] += len(complaints)
+
+        if name == "whole":
+            omissions = verdict.omissions()
+            complaints += [f"missing in {key}: {one}" for key in omissions for one in omissions[key]]
+            for key, real in zip(KINDS, (truth.reigns, truth.failovers(), truth.overlaps())):
+                count[key, "all"] += len(real)
+                count[key, "some"] += len(real) - len(omissions[key])
+        for complaint in complaints:
+            print(f"{folder.parent.name}/{folder.name} {name}: {complaint}")
+    return count
+
+
+def print_table(counts):
+    row = "{:15}{:>5}" + "{:>14}" * 5
+    print(row.format("", "", "false, of", "false, of", "leaders", "failovers", "two leaders"))
+    print(row.format("system", "runs", "whole logs", "cut logs", "found", "found", "found"))
+    for system, count in counts.items():
+        print(row.format(system, count["runs"], *(f"{count[key, 'some']} of {count[key, 'all']}"
+                                                  for key in ("whole", "cut", *KINDS))))
+
+
+def main():
+    options = parse_options()
+    if options.record and not options.runs:
+        for system in options.systems or readable_systems():
+            record(system, options.record / system, options.seeds)
+            options.runs.append(options.record / system)
+
+    counts = defaultdict(Counter)
+    for folder, run in (one for path in options.runs for one in runs_in(path)):
+        if run.ready is not None and not run.has_clock_steps:
+            counts[run.system] += judge_run(folder, run, options)
+    if not counts:
+        sys.exit("There is no run whose cluster has started and whose clocks do not step.")
+
+    total = sum(counts.values(), Counter())
+    print_table({**dict(sorted(counts.items())), "all": total})
+    return total["whole", "some"] > 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,101 @@
+#!/usr/bin/env python3
+"""play.py SUBJECT... - does every line of inputs.table that must fail, fail, and only those?
+
+It also holds the table against `ringleader list statements`: for each subject, each condition must
+fail or be refused in some case, and each word for nodes must stand in a line that fails,
+unless the subject has no such nodes.
+The head of inputs.table describes its notation.  One line is printed for each subject, and one for each mistake.
+"""
+import json
+import re
+import subprocess
+import sys
+from dataclasses import dataclass, field
+from pathlib import Path
+
+HERE = Path(__file__).parent
+OPTIONS = {"sim": ["--engine", "sim"], "threads": ["--engine", "threads"], "program": ["--engine", "sim"], "system": [],
+           "service": ["--store", "tests/data/systems/idle-store.sh", "--works", "batch", "--set", "idle=30s"]}
+LACKS = ("has no store", "only a real system has nodes of other kinds")  # the refusals of words for nodes that count
+MARK = re.compile(r"\s+# (fails|refused)(?:: (.*))?$")
+
+
+@dataclass
+class Case:
+    claim: str
+    commands: dict = field(default_factory=dict)  # subject -> the rest of the command line
+    lines: list = field(default_factory=list)
+
+    def marks(self):
+        """Yields the number of each marked line, the line, its mark, and the words that the message must have."""
+        for number, line in enumerate(self.lines, 1):
+            if mark := MARK.search(line):
+                yield number, line[:mark.start()], mark[1], mark[2] or ""
+
+
+def read_table():
+    cases = []
+    for line in (HERE / "inputs.table").read_text().splitlines():
+        if line.startswith("== "):
+            cases.append(Case(line[3:]))
+        elif line.startswith("on "):
+            subjects, _, rest = line[3:].partition(":")
+            cases[-1].commands.update(dict.fromkeys(subjects.split(), rest))
+        elif line and cases:
+            cases[-1].lines.append(line)
+    return cases
+
+
+def messages_of(case, subject):
+    """Plays the case.  Returns whether it was refused, and what was said against each line, by its number."""
+    options = " ".join(OPTIONS[subject])
+    run = subprocess.run(f"ringleader run --format json --seed 1 {options} - {case.commands[subject]}", shell=True,
+                         input="\n".join(case.lines), text=True, capture_output=True)
+    is_refused = run.returncode == 2
+    said = run.stderr.splitlines() if is_refused else json.loads(run.stdout)["runs"][0]["failures"]
+    return is_refused, {int(found[1]): line for line in said if (found := re.search(r"stdin:(\d+):", line))}
+
+
+def mistakes_of(case, subject):
+    is_refused, messages = messages_of(case, subject)
+    for number, line, mark, words in case.marks():
+        message = messages.pop(number, None)
+        if message is None or is_refused != (mark == "refused"):
+            yield f"`{line}` is not {'failed' if mark == 'fails' else mark}: {message}"
+        elif words not in message:
+            yield f"`{words}` is not in: {message}"
+    yield from (f"unexpected: {message}" for message in messages.values())
+
+
+def vocabulary(kind):
+    """Returns the words with which each item of this kind begins in the list of statements."""
+    listed = subprocess.check_output(["ringleader", "list", "statements"], text=True)
+    return [re.match(r"[a-z]+( [a-z]+)*", syntax)[0].removesuffix(" for")
+            for syntax in re.findall(rf"^  (\S.*?)\s+{kind}: ", listed, re.MULTILINE)]
+
+
+def gaps_of(cases, conditions, groups):
+    marked = [(line, mark == "fails" or words in LACKS) for case in cases for _, line, mark, words in case.marks()]
+    for condition in conditions:
+        if not any(f"expect {condition} " in line + " " for line, _ in marked):
+            yield f"no input on which `{condition}` fails"
+
+    for group in groups:
+        as_nodes = rf"expect (.* in|role|term) {group}\b"
+        if not any(counts and re.search(as_nodes, line) for line, counts in marked):
+            yield f"no input on which a condition about `{group}` fails"
+
+
+def main():
+    conditions, groups = vocabulary("CONDITION"), vocabulary("WHO")
+    for subject in sys.argv[1:]:
+        cases = [case for case in read_table() if subject in case.commands]
+        for case in cases:
+            for mistake in mistakes_of(case, subject):
+                print(f"{subject}: {case.claim}: {mistake}")
+        for gap in gaps_of(cases, conditions, groups):
+            print(f"{subject}: {gap}")
+        print(f"{subject}: {len(conditions)} conditions and {len(groups)} words for nodes were tried")
+
+
+main()

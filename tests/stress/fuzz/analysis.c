@@ -1,0 +1,251 @@
+/* tests/stress/fuzz/analysis.c - any bytes as the logs of up to four members: whatever they say, in
+ * whatever order and by whatever clocks, the analysis keeps the promises of
+ * logs/analyse/findings.h, and the brief answer keeps its length.
+ *
+ * The first byte chooses the settings.  Each three that follow are a line: who writes it, of whom
+ * and in which term; what it means; and how much later it comes, or how the writer's clock jumps.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/time.h"
+#include "logs/analyse/analysis.h"
+#include "logs/analyse/findings.h"
+#include "logs/read/input.h"
+#include "logs/read/reader.h"
+#include "logs/read/rules.h"
+#include "logs/report/account.h"
+#include "logs/report/account_json.h"
+#include "report/document.h"
+#include "report/terminal.h"
+#include "report/timeline.h"
+
+#include "stress/fuzz/fuzz.h"
+
+enum { MEMBERS = 4, LINES_MAX = 200 };
+
+/* The bits of the first byte, above the two that choose among the settings. */
+enum {
+    HAS_TERMS = 4,
+    WHOLE_SECONDS = 8,
+    HAS_GROUPS = 16,
+    IS_PASTE = 32,
+    IS_LONG = 64,
+    IS_SIGNED = 128
+};
+
+static const char *const settings[] = {
+    "= leads with a majority\n",
+    "= leads alone\n",
+    "= leads alone\n= shards\n",
+    "= leads together in the group\n",
+};
+/* Some lines also show a cause. */
+static const char causes[] = "cause slow\n"
+                             "    says    {me} waited {long} for {who}\n"
+                             "    line    says 22 of {who} in {w} {long}\n"
+                             "    advice  Look.\n"
+                             "request switchover\n"
+                             "    says    {me} was asked\n"
+                             "    line    says 3 of\n"
+                             "    advice  Ask.\n"
+                             "obstacle no-quorum\n"
+                             "    says    {me} found no quorum\n"
+                             "    line    says 26 of\n"
+                             "    advice  Count.\n";
+/* As a rule has it; its line says its number in this list. */
+static const char *const meanings[] = {
+    "leader",
+    "leads",
+    "steps-down",
+    "resigns",
+    "follower",
+    "follows",
+    "follower follows",
+    "lost",
+    "pre-vote",
+    "candidate",
+    "names",
+    "rival",
+    "missed",
+    "hears",
+    "start",
+    "stop",
+    "crashed",
+    "leaderless",
+    "seeks",
+    ">ask",
+    "<ask >yes",
+    "<yes",
+    "note",
+    "leads rival",
+    "follower rival",
+    "leads missed",
+    "candidate >ask",
+    "follows hears",
+    "start leader",
+    "names also",
+    "sentinel names",
+    "sentinel hears",
+    "sentinel missed",
+    "sentinel lost",
+    "sentinel start",
+    "sentinel <ask",
+};
+enum { MEANINGS_USED = COUNT_OF(meanings) };
+
+static void must(bool holds, const char *what) {
+    if (holds)
+        return;
+    fprintf(stderr, "%s\n", what);
+    abort();
+}
+
+static void add_rules(struct log_reader *reader, uint8_t choice) {
+    char text[8192];
+    struct err_info info;
+    int used = snprintf(text, sizeof text, "%s%s", settings[choice % COUNT_OF(settings)], causes);
+    for (int i = 0; i < MEANINGS_USED; i++) {
+        used += snprintf(
+            text + used, sizeof text - (size_t)used, "%s  %s says %d of {who} in %s {long} on %s\n",
+            meanings[i], choice & IS_SIGNED ? "{me}" : "{w}", i,
+            choice & HAS_TERMS ? "{term}" : "{key}", choice & HAS_GROUPS ? "{group}" : "{w}");
+    }
+    must(log_reader_rules(reader, "f.logs", text, (size_t)used, &info) == ERR_NONE, info.text);
+}
+
+static struct log_input *begin_log(struct log_reader *reader, const char *path, uint8_t choice) {
+    struct log_input *input = log_input_open(reader, choice & IS_PASTE ? "paste.log" : path);
+    struct err_info info;
+    for (int i = 0; (choice & IS_LONG) != 0 && i < PASTE_LINES_MAX; i++)
+        (void)log_input_feed(input, "x\n", 2, &info);
+    return input;
+}
+
+static void add_lines(struct log_reader *reader, const uint8_t *data, size_t size) {
+    static const char *const paths[MEMBERS] = { "a.log", "b.log", "c.log", "d.log" };
+    struct log_input *inputs[MEMBERS] = { 0 };
+    struct err_info info;
+    long now_ms = 12 * 3600 * 1000, ahead_ms[MEMBERS] = { 0 };
+    int term = 1;
+    for (const uint8_t *at = data + 1; at + 3 <= data + size; at += 3) {
+        const int me = at[0] % MEMBERS, step = at[2] % 64;
+        char line[128], fraction[8] = "";
+        term += at[0] >> 7;
+        if (at[1] >= 248)
+            ahead_ms[me] = (at[2] - 128) * 997;
+        else
+            now_ms += step * (at[2] < 128 ? 3 : at[2] < 224 ? 97 : 1499);
+        const long ms = now_ms + ahead_ms[me];
+        if ((data[0] & WHOLE_SECONDS) == 0)
+            (void)snprintf(fraction, sizeof fraction, ".%03ld", ms % 1000);
+        const int length = snprintf(
+            line, sizeof line, "2026-03-04 %02ld:%02ld:%02ld%s %c says %d of %c in %d %ds on g%d\n",
+            ms / 3600000, ms / 60000 % 60, ms / 1000 % 60, fraction, 'a' + me,
+            at[1] % MEANINGS_USED, 'a' + at[0] / 4 % 8, term - (at[0] >> 6 & 1), step,
+            at[0] >> 5 & 1);
+
+        const int file = data[0] & IS_PASTE ? 0 : me;
+        if (inputs[file] == NULL)
+            inputs[file] = begin_log(reader, paths[file], data[0]);
+        (void)log_input_feed(inputs[file], line, (size_t)length, &info);
+    }
+    for (int i = 0; i < MEMBERS; i++) {
+        if (inputs[i] != NULL)
+            (void)log_input_end(inputs[i], &info);
+    }
+}
+
+static void check_entries(const struct analysis *analysis) {
+    for (size_t i = 0; i < analysis->entries.count; i++) {
+        const struct log_entry *entry = &analysis->entries.data[i];
+        must(entry->who == NOBODY || entry->who < analysis->node_count, "an unknown node");
+        must(i == 0 || entry[-1].order_us <= entry->order_us, "entries out of order");
+
+        for (const struct log_entry *earlier = analysis->entries.data; earlier < entry; earlier++) {
+            if (earlier->log == entry->log && earlier->node == entry->node)
+                must(earlier->fact->position <= entry->fact->position, "a log out of order");
+        }
+    }
+}
+
+static void check_lead(const struct analysis *analysis, const struct lead *lead) {
+    must(lead->node < analysis->node_count, "a lead of nobody");
+    must(lead == analysis->leads.data || lead[-1].first <= lead->first, "leads out of order");
+    must(lead->first <= lead->last && lead->last <= lead_until(lead), "a lead that runs backwards");
+    must(lead->first->node == lead->node || lead->first->who == lead->node, "another's line");
+    must((lead->own_first == NULL) == (lead->own_last == NULL), "a claim with one end");
+    must(lead->end == NULL || lead->sequel == NULL, "a sequel beside an end");
+
+    const struct log_entry *const own[] = { lead->own_first, lead->own_last, lead->end,
+                                            lead->sequel };
+    for (size_t i = 0; i < COUNT_OF(own); i++)
+        must(own[i] == NULL || (own[i]->node == lead->node && !own[i]->by_sentinel), "hearsay");
+}
+
+static void check_incident(const struct analysis *analysis, const struct incident *incident) {
+    const struct log_entry *first = incident->first, *last = incident->last;
+    if (incident > analysis->incidents.data && incident->kind < INCIDENT_FAILOVER)
+        must(incident[-1].kind <= incident->kind, "a grave incident after a lesser one");
+    if (incident->kind == INCIDENT_TWO_LEADERS)
+        must(incident->node != incident->other, "a leader beside itself");
+    if (incident->kind == INCIDENT_FAILOVER)
+        must(analysis->nodes[incident->node].differs[incident->other], "a failover to itself");
+    if (incident->cause != NULL)
+        must(first->ends_lead && entry_same_line(incident->cause, first), "an inferred cause");
+    if (!incident->interval.is_known)
+        return;
+
+    must(incident->interval.length_us == time_max(0, last->at_us - first->at_us),
+         "a length that is not that between its lines");
+    if (first->log == last->log && first->node == last->node)
+        must(first->fact->steps_back == last->fact->steps_back, "a length across a step back");
+}
+
+static void check_analysis(const struct analysis *analysis) {
+    check_entries(analysis);
+    LIST_EACH (const struct lead, lead, &analysis->leads)
+        check_lead(analysis, lead);
+    LIST_EACH (const struct incident, incident, &analysis->incidents)
+        check_incident(analysis, incident);
+    LIST_EACH (const struct trouble, trouble, &analysis->troubles) {
+        must(trouble->first <= trouble->worst && trouble->worst <= trouble->last, "a stray line");
+        must(trouble->count > 0 && trouble->count <= LINES_MAX, "a wrong count");
+    }
+}
+
+static void check_account(const struct analysis *analysis, enum account_extent extent) {
+    struct document document = { 0 };
+    struct timeline picture = { 0 };
+    account_add(&document, analysis, extent, extent == ACCOUNT_ALL ? &picture : NULL);
+
+    const int lines = terminal_count_lines(&document);
+    must(lines > 0 && (extent == ACCOUNT_ALL || lines <= ANSWER_LINES_MAX), "a long answer");
+    document_free(&document);
+    timeline_free(&picture);
+
+    FILE *nowhere = fopen("/dev/null", "w");
+    account_json_write(nowhere, analysis, extent);
+    fclose(nowhere);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+    if (size < 4 || size > 1 + 3 * LINES_MAX)
+        return 0;
+    struct log_reader *reader = log_reader_open();
+    struct analysis *analysis;
+    struct err_info info;
+    add_rules(reader, data[0]);
+    add_lines(reader, data, size);
+    if (analysis_new(&analysis, log_reader_finish(reader), &(struct analysis_options){ 0 },
+                     &info) == ERR_NONE) {
+        check_analysis(analysis);
+        check_account(analysis, ACCOUNT_BRIEF);
+        check_account(analysis, ACCOUNT_ALL);
+    }
+    analysis_free(analysis);
+    log_reader_close(reader);
+    return 0;
+}

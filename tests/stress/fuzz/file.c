@@ -1,0 +1,70 @@
+/* Goal: no file, whoever hands it over, breaks a command that reads traces.  Method: any bytes go
+ * through all of them, each as a command line would start it. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "unit/all_subjects.h"
+#include "cli/full/commands.h"
+#include "cli/options.h"
+#include "cli/parse.h"
+#include "cli/subcommands.h"
+#include "core/base/error.h"
+#include "runtime/io/trace_or_logs.h"
+
+#include "stress/fuzz/fuzz.h"
+
+static int play(int (*command)(const struct options *), char **words) {
+    struct options options;
+    struct err_info info = { "" };
+    int count = 0;
+    while (words[count] != NULL)
+        count++;
+    if (options_parse(&options, count, words, &info) != ERR_NONE) {
+        fprintf(stderr, "%s\n", info.text);
+        abort();
+    }
+    const int code = command(&options);
+    if (code > EXIT_INCONCLUSIVE)
+        abort(); /* nothing here is the environment's fault */
+    return code;
+}
+
+/* Makes `path` the name of a script that draws the screen once. */
+static void write_keys(char *path, size_t bytes) {
+    FILE *file = tmpfile();
+    if (file == NULL || fputs("screen -\n", file) < 0 || fflush(file) != 0)
+        abort();
+    snprintf(path, bytes, "/dev/fd/%d", fileno(file));
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+    static FILE *file;
+    static char path[40], keys[40];
+    if (file == NULL) {
+        command_set = full_commands;
+        file = tmpfile();
+        write_keys(keys, sizeof keys);
+        FILE *nowhere = fopen("/dev/null", "w");
+        if (file == NULL || nowhere == NULL || dup2(fileno(nowhere), STDOUT_FILENO) < 0)
+            abort();
+        snprintf(path, sizeof path, "/dev/fd/%d", fileno(file));
+    }
+    rewind(file);
+    if (ftruncate(fileno(file), 0) != 0 || fwrite(data, 1, size, file) != size)
+        abort();
+    fflush(file);
+#define PLAY(command, ...)                                                                         \
+    play(command, (char *[]){ (char[]){ "ringleader" }, __VA_ARGS__, path, NULL })
+    enum content content;
+    if (!trace_or_logs_sniff(path, &content) || content != CONTENT_TRACE)
+        return 0;
+    if (PLAY(cmd_explain.main, "explain") == EXIT_USAGE)
+        return 0; /* refused by all */
+    PLAY(cmd_explain.main, "explain", "-vv");
+    PLAY(cmd_explain.main, "explain", "--at", "86400s", "--format", "json");
+    PLAY(cmd_dashboard.main, "--no-terminal", "--keys", keys, "--at", "86400s", "--view", "why");
+    PLAY(cmd_dashboard.main, "--no-terminal", "--keys", keys, "--at", "86400s", "--view", "space");
+    return 0;
+}

@@ -1,0 +1,29 @@
+/* tests/stress/fuzz/keys.c - any bytes as a script of keys.
+ *
+ * Nothing may crash; an error points into the text.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "unit/all_subjects.h"
+#include "core/base/reader.h"
+#include "tui/script.h"
+
+#include "stress/fuzz/fuzz.h"
+
+static void must(int holds, const char *what) {
+    if (holds)
+        return;
+    fprintf(stderr, "%s\n", what);
+    abort();
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+    struct statement_error error;
+    if (script_parse((const char *)data, size, true, &error) == 0)
+        return 0;
+    must(error.column >= 1 && error.column <= size + 2, "no such place");
+    must(error.message[0] != '\0', "an error without a message");
+    return 0;
+}

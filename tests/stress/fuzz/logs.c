@@ -1,0 +1,81 @@
+/* tests/stress/fuzz/logs.c - any bytes as a file of rules and, behind a line `%%`, as a log.
+ *
+ * Without such a line all is the log, and the rules are a few plain ones.  The facts keep the
+ * promises of logs/read/fact.h, and do not depend on the pieces in which the bytes come.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/error.h"
+#include "core/base/time.h"
+#include "logs/read/fact.h"
+#include "logs/read/input.h"
+#include "logs/read/line.h"
+#include "logs/read/reader.h"
+#include "logs/read/reader_state.h" /* struct log_input */
+#include "logs/read/slice.h"
+
+#include "stress/fuzz/fuzz.h"
+
+static const char plain_rules[] = "leader  {me} became {w} at term {term}\n"
+                                  "leads  I lead\n"
+                                  "follower  ({group}) Entering\n"
+                                  "start  :M |...Ready\n";
+
+static void must(int holds, const char *what) {
+    if (holds)
+        return;
+    fprintf(stderr, "%s\n", what);
+    abort();
+}
+
+/* Returns a sum of all that it says. */
+static uint64_t check_log(const struct log *log) {
+    uint64_t sum = strlen(log->source) + strlen(log->stem);
+    for (size_t i = 0; i < log->fact_count; i++) {
+        const struct fact *fact = &log->facts[i];
+        const struct quote *line = &fact->line;
+        must(line->at.from_us <= line->at.to_us, "a stamp that ends before it begins");
+        must(i == 0 || fact[-1].position <= fact->position, "out of order");
+        must(i == 0 || fact[-1].steps_back <= fact->steps_back, "a step is taken back");
+        must(fact->steps_back <= log->steps_back, "more steps than its log has");
+        must(fact->times > 0 && strlen(line->text) < FACT_TEXT_BYTES, "a fact out of shape");
+        sum = sum * 31 + (uint64_t)line->at.to_us + line->number + strlen(fact->names.who) +
+              fact->times;
+    }
+    return sum;
+}
+
+static uint64_t read_in_pieces(struct slice rules, struct slice log, size_t most) {
+    struct err_info info;
+    struct log_reader *reader = log_reader_open();
+    (void)log_reader_rules(reader, "f.logs", rules.data, rules.length, &info);
+    struct log_input *input = log_input_open(reader, "a.log");
+    input->written_us = INT64_C(1709700000) * US_PER_S;
+    for (size_t at = 0; at < log.length; at += most)
+        (void)log_input_feed(input, log.data + at, log.length - at < most ? log.length - at : most,
+                             &info);
+    (void)log_input_end(input, &info);
+    const struct facts *facts = log_reader_finish(reader);
+    uint64_t sum = facts->lines;
+    must(facts->unstamped <= facts->lines && facts->damaged <= facts->lines, "more than all lines");
+    for (size_t i = 0; i < facts->log_count; i++)
+        sum = sum * 31 + check_log(&facts->logs[i]);
+    log_reader_close(reader);
+    return sum;
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+    if (size == 0 || size > LOG_LINE_BYTES)
+        return 0;
+    struct slice rules = slice_of(plain_rules), log = { (const char *)data, size };
+    const char *between = slice_find(log, slice_of("\n%%\n"));
+    if (between != NULL) {
+        rules = slice_between(log.data, between);
+        log = slice_between(between + 4, log.data + size);
+    }
+    must(read_in_pieces(rules, log, size) == read_in_pieces(rules, log, 1 + size % 13),
+         "once so, once so");
+    return 0;
+}

@@ -1,0 +1,88 @@
+/* tests/stress/fuzz/node_line.c - any bytes as a line that a node's program wrote.
+ *
+ * What is refused is refused in words that are safe to show; what is understood points into the
+ * line and holds only nodes that there are.  The answer depends on the line alone.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "unit/all_subjects.h"
+#include "core/base/json.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "runtime/program/node_protocol.h"
+#include "runtime/program/process.h"
+#include "runtime/session/subject_program.h"
+
+#include "stress/fuzz/fuzz.h"
+
+static void must(int holds, const char *what) {
+    if (holds)
+        return;
+    fprintf(stderr, "%s\n", what);
+    abort();
+}
+
+static void check_value(const char *value, const char *line, size_t size) {
+    if (value == NULL)
+        return;
+    must(value >= line && value < line + size, "a value outside the line");
+    must(json_length(value) <= (size_t)(line + size - value),
+         "a value that goes on behind the line");
+}
+
+static void check_words(const struct text *wrong) {
+    must(!wrong->cut, "words that do not fit");
+    for (const char *at = wrong->data; *at != '\0';) {
+        const size_t bytes = text_character(at, wrong->length);
+        must(bytes > 0 && !text_is_hidden(text_code(at, bytes)), "what nobody sees");
+        at += bytes;
+    }
+}
+
+static void try_line(const struct trace_header *header, const char *line, size_t size) {
+    struct parsed_line parsed, again;
+    /* its node's name, and "node protocol: ", stand before it */
+    struct text wrong = text_local(EVENT_TEXT_BYTES - 40), same = text_local(EVENT_TEXT_BYTES - 40);
+    const bool good = program_parse(header, line, size, &parsed, &wrong);
+    must(good == program_parse(header, line, size, &again, &same), "once so, once so");
+    must(text_equal(wrong.data, same.data), "other words");
+    must(good == (wrong.length == 0) || parsed.kind == PARSED_UNKNOWN, "nothing is said of it");
+    check_words(&wrong);
+    check_value(parsed.body, line, size);
+    check_value(parsed.stored_value, line, size);
+    check_value(parsed.why, line, size);
+    check_value(parsed.memory, line, size);
+    if (parsed.kind == PARSED_MESSAGE)
+        must(parsed.to < header->elect.nodes, "to nobody");
+    if (parsed.kind == PARSED_UNKNOWN)
+        must(parsed.to == NODE_NONE, "to somebody");
+    if ((parsed.fields & STATE_HAS_LEADER) != 0) {
+        must(parsed.leader == NODE_NONE || parsed.leader < header->elect.nodes, "nobody leads");
+    }
+    if ((parsed.fields & STATE_HAS_WAKE) != 0)
+        must(parsed.wake_us > 0, "woken in the past");
+    if ((parsed.fields & STATE_HAS_LEASE) != 0)
+        must(parsed.lease_us >= 0, "a lease of less than no time");
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+    struct trace_header header = { .subject = &subject_program };
+    char *line = malloc(size + 1); /* nothing behind the line may be looked at */
+    if (line == NULL || size > PROGRAM_LINE_BYTES) {
+        free(line);
+        return 0;
+    }
+    if (size > 0)
+        memcpy(line, data, size);
+    header.elect.nodes = (uint8_t)(NODES_MIN + size % (NODES_MAX - NODES_MIN + 1));
+    try_line(&header, line, size);
+    text_copy(header.programs.names, sizeof header.programs.names, "node0");
+    try_line(&header, line, size);
+    free(line);
+    return 0;
+}

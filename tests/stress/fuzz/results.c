@@ -1,0 +1,67 @@
+/* Goal: no saved results, whoever hands them over, break `explain` or reach a terminal raw.
+ * Method: any bytes are told in each format and as a report; the JSON must be valid again. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "unit/all_subjects.h"
+#include "campaign/reporter.h"
+#include "campaign/results.h"
+#include "cli/full/explain_input.h"
+#include "core/base/error.h"
+#include "core/base/json.h"
+#include "core/base/require.h"
+#include "report/document.h"
+#include "report/files.h"
+#include "runtime/io/trace_or_logs.h"
+
+#include "stress/fuzz/fuzz.h"
+
+static void write_report(struct results *results, FILE *out) {
+    struct document report = { 0 };
+    results_conclude(results, 0);
+    results->kind->describe(results, FOR_REPORT, &report);
+    ENSURE(document_write(&report, DOCUMENT_MARKDOWN, out));
+    document_free(&report);
+}
+
+static void retell(struct results *results, enum results_format format) {
+    char *said;
+    size_t bytes, wrong;
+    FILE *out = open_memstream(&said, &bytes);
+    ENSURE(out != NULL);
+
+    if (format == RESULTS_TEXT)
+        write_report(results, out);
+    const struct reporter_request request = { out, format, .audience = FOR_VERBOSE };
+    ENSURE(reporter_retell(results, &request) <= EXIT_ENVIRONMENT);
+    ENSURE(fclose(out) == 0);
+
+    for (size_t i = 0; i < bytes; i++)
+        ENSURE((unsigned char)said[i] >= ' ' || said[i] == '\n');
+    ENSURE(format != RESULTS_JSON || json_check(said, bytes, &wrong));
+    free(said);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+    FILE *file = tmpfile();
+    ENSURE(file != NULL && fwrite(data, 1, size, file) == size && fflush(file) == 0);
+
+    char path[40];
+    snprintf(path, sizeof path, "/dev/fd/%d", fileno(file));
+    const struct explain_request request = { .paths = (char *[]){ path }, .path_count = 1 };
+
+    enum content content;
+    bool is_read = trace_or_logs_sniff(path, &content) && content == CONTENT_RESULTS;
+    for (enum results_format format = 0; is_read && format <= RESULTS_TAP; format++) {
+        struct explain_input input;
+        is_read = explain_input_open(&input, &request, &(struct err_info){ "" }) == ERR_NONE;
+        if (is_read)
+            retell(&input.results, format);
+        explain_input_close(&input);
+    }
+
+    fclose(file);
+    return 0;
+}

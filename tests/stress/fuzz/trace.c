@@ -1,0 +1,104 @@
+/* Goal: no trace, whoever wrote it, breaks its reader, the judges or `explain`, and what was read
+ * is written as it was understood.  Method: every line is read, written, read and written again;
+ * its event goes into a monitor and into a record. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "unit/all_subjects.h"
+#include "cli/full/explain_story.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/judge/monitor.h"
+#include "core/trace/header.h"
+#include "core/trace/jsonl.h"
+#include "report/run_record.h"
+#include "runtime/session/subject_builtin.h"
+
+#include "stress/fuzz/fuzz.h"
+
+static struct monitor monitor;
+
+static void must(int holds, const char *what) {
+    if (holds)
+        return;
+    fprintf(stderr, "%s\n", what);
+    abort();
+}
+
+static void print(const struct trace_line *record, const struct trace_header *header, char *line) {
+    struct text text = text_in(line, TRACE_LINE_BYTES);
+    if (record->kind == LINE_HEADER)
+        jsonl_write_header(&record->header, &text);
+    if (record->kind == LINE_EVENT)
+        jsonl_write_event(&record->event, header, &text);
+    if (record->kind == LINE_VERDICT)
+        jsonl_write_verdict(&record->verdict, header, &text);
+    must(!text.cut, "a record that does not fit its line");
+}
+
+static void read_again(const struct trace_line *record, const struct trace_header *header) {
+    static struct trace_line again;
+    static char first[TRACE_LINE_BYTES], second[TRACE_LINE_BYTES];
+    struct err_info info;
+    int column;
+    print(record, header, first);
+    must(jsonl_read_line(first, strlen(first), header, &again, &column, &info) == ERR_NONE,
+         "the written line is no good");
+    print(&again, header, second);
+    must(strcmp(first, second) == 0, "writing twice differs");
+}
+
+/* Reads as far as the trace is valid.  *run is set once there is a header. */
+static void read_trace(const uint8_t *data, size_t size, struct run_record **run) {
+    static struct trace_line record;
+    struct trace_header header = { .subject = &subject_builtin, .elect.nodes = 0 };
+    int64_t t_us = 0;
+    for (size_t at = 0, end; at < size; at = end + 1) {
+        struct err_info info = { "" };
+        int column;
+        for (end = at; end < size && data[end] != '\n';)
+            end++;
+        const bool begun = header.elect.nodes != 0;
+        const enum err err =
+            jsonl_read_line((const char *)data + at, end - at, &header, &record, &column, &info);
+        must(err == ERR_NONE || info.text[0] != '\0', "an error without a message");
+        must(column >= 1 && (size_t)column <= end - at + 1, "the column is outside the line");
+        if (err != ERR_NONE || begun == (record.kind == LINE_HEADER))
+            return;
+        if (!begun) {
+            header = record.header;
+            monitor_init(&monitor, &header, NULL);
+            *run = run_record_new(&header);
+            must(*run != NULL, "no record");
+        }
+        read_again(&record, &header);
+        if (record.kind != LINE_EVENT)
+            continue;
+        if (record.event.t_us < t_us)
+            return; /* session/trace_source.c refuses it */
+        t_us = record.event.t_us;
+        monitor_event(&monitor, &record.event);
+        run_record_event(*run, &record.event);
+    }
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+    struct run_record *run = NULL;
+    read_trace(data, size, &run);
+    if (run == NULL)
+        return 0;
+
+    enum { LINES_MAX = 10 };
+    struct text story = text_local(2 * LINES_MAX * STORY_SENTENCE_BYTES);
+    run_record_end(run, 0);
+    explain_story_around(run, run->state.now_us / 2, LINES_MAX, &story);
+
+    int lines = 0;
+    for (size_t i = 0; i < story.length; i++)
+        lines += story.data[i] == '\n';
+    must(lines <= LINES_MAX, "the story is too long");
+
+    run_record_free(run);
+    return 0;
+}

@@ -1,0 +1,156 @@
+/* How a run is set up, started and read back for a subject of which only the table is known. */
+#include <stdlib.h>
+
+#include "cli/subject_left_out.h"
+#include "core/base/error.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/setting.h"
+#include "core/scenario/subject_settings.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/jsonl.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/subject_trace.h"
+#include "runtime/session/engine.h"
+#include "runtime/session/second_run.h"
+#include "runtime/session/session.h"
+#include "runtime/session/setup.h"
+#include "runtime/session/subject_builtin.h"
+#include "runtime/session/subject_program.h"
+#include "runtime/session/subject_session.h"
+#include "runtime/threads/cluster.h"
+
+#include "unit/test.h"
+
+struct toy_setup {
+    int64_t nap_us;
+    bool is_complete; /* no setting */
+};
+#define toy_setup(holder) OWN_DATA(struct toy_setup, &(holder)->programs)
+
+static void complete(struct run_draft *draft) {
+    toy_setup(&draft->settings)->is_complete = true;
+}
+
+static enum err simulate(const struct trace_header *run, struct event_sink *sink, struct sim **out,
+                         struct err_info *info) {
+    return builtin_session.simulate(run, sink, out, info);
+}
+
+static const struct setting_info toy_rows[] = {
+    { "nap", "DUR", "how long it sleeps", VALUE_TIMER,
+      SETTING_OWN_MEMBER(struct toy_setup, nap_us) },
+    { .word = NULL },
+};
+static const struct subject_settings toy_settings = { .rows = toy_rows };
+static const struct subject_session toy_session = { .complete = complete, .simulate = simulate };
+static const struct command_info toy_commands[] = { { "poke", .shape = SHAPE_WHO }, { 0 } };
+static const struct subject_trace toy_trace = { .commands = toy_commands };
+static const struct subject toy = {
+    .trace = &toy_trace,
+    .name = "toy",
+    .session = &toy_session,
+    .settings = &toy_settings,
+    .has_known_rules = true,
+    .has_known_quorum = true,
+    .has_vote_timeout = true,
+};
+
+static struct trace_header header;
+static struct diagnostics diagnostics;
+
+static bool set_up(const char *options, const char *lines) {
+    static const struct subject *const list[] = { &subject_builtin, &subject_program,
+                                                  &subject_left_out, &toy, NULL };
+    subjects_use(list);
+
+    struct settings over;
+    struct statement_error error;
+    assert_true(settings_parse(&over, options, &error));
+
+    struct scenario *scenario = setup_load_written(lines, &diagnostics);
+    assert_non_null(scenario);
+    const bool is_good = setup_header(&over, scenario, NULL, &header, &diagnostics);
+    free(scenario);
+    return is_good;
+}
+
+TEST(a_subject_is_chosen_by_its_name_and_starts_on_the_engines_that_it_has) {
+    const struct session_options options = { .header = &header, .for_us = US_PER_S };
+    struct session *session = malloc(sizeof *session);
+    struct event event;
+    assert_true(set_up("engine=sim,program=toy", ""));
+    assert_ptr_equal(header.subject, &toy);
+
+    assert_int_equal(session_open(session, &options), ERR_NONE);
+    while (session_next(session, ENGINE_BLOCK, &event) == ENGINE_EVENT)
+        continue;
+    assert_int_equal(state_leader(&session->monitor.state, session->now_us), 0);
+    assert_int_equal(session_close(session), ERR_NONE);
+
+    header.engine = ENGINE_THREADS;
+    assert_int_equal(session_open(session, &options), ERR_USAGE);
+    free(session);
+}
+
+TEST(its_setting_is_refused_as_an_option_of_others_and_ignored_in_their_files) {
+    assert_true(set_up("program=toy", "nap 2s"));
+    assert_int_equal(toy_setup(&header)->nap_us, 2 * US_PER_S);
+    assert_true(set_up("program=/bin/sh", "nap 2s"));
+    assert_int_equal(toy_setup(&header)->nap_us, 0);
+    assert_false(set_up("nap=2s", ""));
+    EXPECT_TEXT(diagnostics.first.text, "--set nap is only for toy");
+}
+
+TEST(another_run_inherits_only_the_settings_that_its_subject_takes) {
+    struct settings settings;
+    assert_true(set_up("nap=2s,program=toy", ""));
+    settings_of_run(&header, &settings);
+    assert_true(toy_setup(&header)->is_complete && !toy_setup(&settings)->is_complete);
+
+    struct trace_header second;
+    struct statement_error error;
+    struct err_info why;
+    assert_true(second_run_parse(&settings, "quorum none", &error));
+    assert_true(second_run_header(&header, &settings, &second, &why));
+    assert_true(second.subject == &toy && toy_setup(&second)->nap_us == 2 * US_PER_S);
+
+    assert_true(second_run_parse(&settings, "/bin/sh", &error));
+    assert_true(second_run_header(&header, &settings, &second, &why));
+    assert_true(second.subject == &subject_program && toy_setup(&second)->nap_us == 0);
+}
+
+/* Writes the header with more fields, and returns the subject that is read back, or NULL. */
+static const struct subject *read_back(const char *more) {
+    struct text text = text_local(TRACE_LINE_BYTES);
+    jsonl_write_header(&header, &text);
+    text.length--;
+    text_addf(&text, "%s}", more);
+
+    struct trace_line line;
+    struct err_info info;
+    int column;
+    const enum err err = jsonl_read_line(text.data, text.length, &header, &line, &column, &info);
+    return err == ERR_NONE ? line.header.subject : NULL;
+}
+
+TEST(its_trace_reads_back_as_its_own) {
+    assert_true(set_up("program=toy", ""));
+    assert_ptr_equal(read_back(""), &toy);
+}
+
+TEST(what_may_be_of_a_subject_that_is_left_out_is_not_taken_for_a_program) {
+    assert_false(set_up("program=sh", ""));
+    assert_true(set_up("program=/bin/sh", ""));
+    assert_ptr_equal(read_back(""), &subject_program);
+    assert_null(read_back(",\"timeouts\":\"short\""));
+}
+
+TEST(its_fault_is_refused_elsewhere_with_the_way_to_it) {
+    assert_true(set_up("program=toy", "poke A"));
+    assert_false(set_up("nodes=3", "poke A"));
+    EXPECT_TEXT(diagnostics.lines, "[...]this needs `-- toy`[...]");
+}

@@ -1,0 +1,696 @@
+/* What the lines of a service add up to: its numbers, its violations and its story.
+ *
+ * A, B and C are copies, and D is their store; the run is ready at 3000.  Lines may come in any
+ * order, and are played by their times when one asks:
+ *
+ *     A works 0..5000/100 [LOCK]    a line every 100 ms; `A works 9000` is one
+ *     A begins T [LOCK]             ends, exits, pauses, resumes, stops, starts, waits, answered
+ *     A works 9000 =7 [LOCK]        with the fencing token 7
+ *     A faults T, A heals T         a fault or a repair that does nothing else; D wipes T
+ *     cost T, overlap T, workers T, violations T, story T      as of that time
+ */
+#include "core/base/macros.h"
+#include "core/base/rng.h"
+#include "core/judge/monitor.h"
+#include "core/tell/story.h"
+#include "core/tell/story_words.h"
+#include "core/trace/summary.h"
+#include "core/trace/term.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/tokens.h"
+#include "systems/subject/trace/work.h"
+
+#include "unit/notation.h"
+
+enum { EVENTS_MAX = 3000 };
+
+static struct trace_header header;
+static struct event events[EVENTS_MAX];
+static int count;
+static struct monitor monitor;
+static struct story story;
+static struct summary_intervals intervals;
+static int64_t interval_us[SUMMARY_TIMES];
+static char violations[1000];
+
+static struct event *add(enum event_kind kind, uint8_t node, int64_t t_us) {
+    assert_true(count < EVENTS_MAX);
+    int at = count++;
+    for (; at > 0 && events[at - 1].t_us > t_us; at--)
+        events[at] = events[at - 1];
+
+    memset(&events[at], 0, sizeof events[at]);
+    events[at].kind = kind;
+    events[at].node = node;
+    events[at].t_us = t_us;
+    events[at].term = TERM_NONE;
+    return &events[at];
+}
+
+static struct event *add_own(enum system_event_kind kind, uint8_t node, int64_t t_us) {
+    struct event *event = add(EVENT_OWN, node, t_us);
+    event->own_info = &system_events[kind];
+    system_event(event)->printed_us = t_us;
+    return event;
+}
+
+/* The first holder gets the role that the engine would give it. */
+static void begin_service(bool is_belief, int64_t overlap_us) {
+    header = (struct trace_header){ .subject = &subject_service,
+                                    .engine = ENGINE_THREADS,
+                                    .elect = { .nodes = 4, .policy = QUORUM_NONE },
+                                    .programs = { .overlap_us = overlap_us } };
+    system_setup(&header)->store_nodes = 1;
+    header.elect.timers.vote_timeout_us = MS(10000);
+    text_copy(is_belief ? system_setup(&header)->begins : system_setup(&header)->works,
+              PATTERN_BYTES, "x");
+
+    count = 0;
+    for (uint8_t node = A; node <= D; node++)
+        add(EVENT_START, node, 0);
+    text_copy(add(EVENT_ROLE, D, 0)->role_name, EVENT_WORD_BYTES, "store");
+    add(EVENT_ROLE, A, 0)->role = ROLE_LEADER;
+    add(EVENT_LEASE, A, 0)->lease_until_us = TIME_NEVER;
+    add(EVENT_READY, NODE_NONE, MS(3000));
+}
+
+static void on_interval(struct summary_intervals *self, const struct summary_interval *interval) {
+    (void)self;
+    interval_us[interval->number] += interval->until_us - interval->from_us;
+}
+
+static void on_event(struct event_sink *sink, const struct event *event) {
+    (void)sink;
+    story_event(&story, &monitor.state, event);
+    summary_intervals_advance(&intervals, &monitor.state, event->t_us);
+    if (event->kind == EVENT_VIOLATION) {
+        const size_t length = strlen(violations);
+        snprintf(violations + length, sizeof violations - length, "%s%.0f %s",
+                 length > 0 ? "; " : "", (double)event_violated_us(event) / 1000, event->detail);
+    }
+}
+
+static void play(int64_t until_us) {
+    static struct event_sink sink = { on_event };
+    violations[0] = '\0';
+    memset(interval_us, 0, sizeof interval_us);
+    intervals = (struct summary_intervals){ .put = on_interval };
+    story_init(&story);
+    monitor_init(&monitor, &header, &sink);
+
+    for (int i = 0; i < count && events[i].t_us <= until_us; i++)
+        monitor_event(&monitor, &events[i]);
+    (void)monitor_time(&monitor, until_us);
+    story_time(&story, &monitor.state, until_us);
+    summary_intervals_end(&intervals, &monitor.state, until_us);
+}
+
+static void ask(const char *question, int64_t t_us, struct text *out) {
+    const struct work *work = &system_state(&monitor.state)->work;
+    play(t_us);
+
+    const struct summary summary = summary_of(&monitor.state, t_us);
+    const struct work_overlap worst = work_cost(work, t_us).worst;
+    if (text_equal(question, "cost")) {
+        text_addf(out, "down %s%s, split %s%s", ms_of(summary.downtime_us).data,
+                  summary.goes_on[SUMMARY_DOWNTIME] ? "+" : "", ms_of(summary.split_brain_us).data,
+                  summary.goes_on[SUMMARY_SPLIT_BRAIN] ? "+" : "");
+    } else if (text_equal(question, "overlap") && worst.number > 0) {
+        work_describe_overlap(work, &worst, out);
+    } else if (text_equal(question, "workers")) {
+        text_add(out, letters(work_all_workers(work, t_us)).data);
+    } else if (text_equal(question, "violations")) {
+        text_add(out, violations);
+    } else if (text_equal(question, "late")) {
+        tokens_describe_late(&system_state(&monitor.state)->tokens, work, out);
+    } else if (text_equal(question, "measure")) {
+        work_describe_measure(work, out);
+    }
+
+    for (int i = 0; i < story.count && text_equal(question, "story"); i++) {
+        text_addf(out, "%s%s ", i > 0 ? "; " : "", ms_of(story.step[i].t_us).data);
+        story_step_describe(&story.step[i], STORY_WHOLE, out);
+    }
+}
+
+static void add_work(uint8_t node, enum work_kind kind, const char *times, const char *lock,
+                     const char *token) {
+    char *rest;
+    const long from = strtol(times, &rest, 10);
+    const long until = *rest == '.' ? strtol(rest + 2, &rest, 10) : from;
+    const long every = *rest == '/' ? strtol(rest + 1, NULL, 10) : 1;
+    for (long ms = from; ms <= until; ms += every) {
+        struct event *event = add_own(SYSTEM_EVENT_WORK, node, MS(ms));
+        system_event(event)->work_kind = (uint8_t)kind;
+        text_copy(event->own_name, sizeof event->own_name, lock);
+        text_copy(event->own_text, sizeof event->own_text, kind == WORK_ENDS ? "lost" : "x");
+        text_copy(work_line(event)->token, EVENT_WORD_BYTES, token);
+    }
+}
+
+static void service(const char *text, struct text *out) {
+    static const char *const matches[] = { "works", "begins", "ends" };
+    static const struct {
+        const char *verb;
+        enum event_kind kind;
+        enum system_event_kind own;
+    } lives[] = { { "exits", EVENT_OWN, SYSTEM_EVENT_EXIT },
+                  { "pauses", .kind = EVENT_PAUSE },
+                  { "resumes", .kind = EVENT_RESUME },
+                  { "stops", .kind = EVENT_STOP },
+                  { "starts", .kind = EVENT_START },
+                  { "waits", EVENT_OWN, SYSTEM_EVENT_UNANSWERED },
+                  { "answered", EVENT_OWN, SYSTEM_EVENT_UNANSWERED } };
+    static int64_t waits_us;
+    char buffer[200], *line = buffer;
+    text_copy(buffer, sizeof buffer, text);
+
+    const char *first = next_word(&line);
+    if (strlen(first) > 1) {
+        ask(first, next_time(&line), out);
+        return;
+    }
+
+    const char *verb = next_word(&line);
+    for (size_t i = 0; i < COUNT_OF(matches); i++) {
+        if (text_equal(verb, matches[i])) {
+            const char *times = next_word(&line);
+            const char *word = next_word(&line);
+            const bool has_token = word[0] == '=';
+            system_setup(&header)->groups.has_token |= has_token;
+            add_work(node_of(first), (enum work_kind)i, times, has_token ? next_word(&line) : word,
+                     has_token ? word + 1 : "");
+            return;
+        }
+    }
+
+    if (text_equal(verb, "faults") || text_equal(verb, "heals") || text_equal(verb, "wipes")) {
+        struct event *event = add(EVENT_COMMAND, NODE_NONE, next_time(&line));
+        assert_true(command_parse(verb[0] == 'f'   ? "cut A B"
+                                  : verb[0] == 'h' ? "heal"
+                                                   : "wipe D",
+                                  4, &event->command));
+        return;
+    }
+
+    size_t row = 0;
+    while (!text_equal(verb, lives[row].verb))
+        assert_true(++row < COUNT_OF(lives));
+
+    const int64_t t_us = next_time(&line);
+    struct event *event = lives[row].kind == EVENT_OWN
+                              ? add_own(lives[row].own, node_of(first), t_us)
+                              : add(lives[row].kind, node_of(first), t_us);
+    event->revived = event->kind == EVENT_START;
+    system_event(event)->exit_status = system_event_kind(event) == SYSTEM_EVENT_EXIT;
+    event->ended = text_equal(verb, "answered");
+    if (text_equal(verb, "waits"))
+        waits_us = event->t_us;
+    if (system_event_kind(event) == SYSTEM_EVENT_UNANSWERED)
+        event->span_from_us = waits_us;
+}
+
+/* ---- work ---- */
+
+TEST(a_holder_that_is_blocked_does_not_work_and_the_gap_is_downtime) {
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100\n"
+                   "A waits 5200\n"
+                   "B works 10000..40000/100\n"
+                   "A answered 33200\n"
+                   "A exits 33300\n"
+                   "cost 5700       => down 0, split 0\n"
+                   "cost 7000       => down 2000+, split 0\n"
+                   "workers 7000    => -\n"
+                   "cost 40000      => down 5000, split 0\n"
+                   "violations 40000\n"
+                   "story 40000     => 5200 A waits for an answer from the store, for 28.0 s; 5200 "
+                   "nobody works; 10000 B begins to work; 33300 the service on A exits with status "
+                   "1, and is started again\n");
+}
+
+TEST(a_handover_is_no_overlap_however_quick_it_is) {
+    begin_service(false, OVERLAP_ANY_US);
+    STORY(service, "A works 0..5000/100\n"
+                   "B works 5001..9000/100\n"
+                   "workers 5200 => AB\n"
+                   "cost 5200    => down 0, split 0\n"
+                   "cost 9000    => down 0, split 0\n"
+                   "violations 9000\n");
+}
+
+TEST(work_of_the_old_holder_after_the_new_one_is_shown_and_fails_only_beyond_the_limit) {
+    static const char lines[] =
+        "A works 0..5800/100\n"
+        "B works 5050..9000/100\n"
+        "cost 9000    => down 0, split 750\n"
+        "overlap 9000 => A went on working for 750 ms after B had begun to work\n";
+    begin_service(false, 0);
+    STORY(service, lines);
+    STORY(service,
+          "violations 9000\n"
+          "A works 5900..6100/100\n"
+          "violations 9000 => 6050 single leader: A and B work at once for more than 1.00 s\n");
+
+    begin_service(false, OVERLAP_ANY_US);
+    STORY(service, lines);
+    STORY(service, "violations 9000 => 5050 single leader: A and B work at once\n");
+}
+
+TEST(the_batch_that_a_pause_has_made_late_is_told_as_that) {
+    static const char lines[] =
+        "A works 0..5000/100\n"
+        "A pauses 5050\n"
+        "B works 10000..25000/100\n"
+        "A resumes 20000\n"
+        "A works 20050\n"
+        "cost 25000 => down 5000, split 0\n"
+        "story 25000 => [...]20000 A resumes; 20050 A finished the batch that "
+        "was under way when it was paused, after B had begun to work\n";
+    begin_service(false, OVERLAP_ANY_US);
+    STORY(service, lines);
+    STORY(service, "violations 25000 => 20050 single leader: A and B work at once\n");
+
+    begin_service(false, 0);
+    STORY(service, lines);
+    STORY(service,
+          "violations 25000\n"
+          "A works 20150..22050/100\n"
+          "overlap 25000 => A resumed and went on working for 2.0 s after B had begun to work\n");
+}
+
+TEST(one_more_batch_after_a_long_block_is_no_long_split_brain) {
+    begin_service(false, 0);
+    STORY(service, "A works 0..5350/50\n"
+                   "B works 5060..40000/100\n"
+                   "A works 33000..33100/100\n"
+                   "cost 40000 => down 0, split 390\n"
+                   "violations 40000\n");
+}
+
+TEST(an_old_holder_that_works_on_slowly_is_a_split_brain) {
+    begin_service(false, 0);
+    STORY(service,
+          "A works 0..5000/100\n"
+          "A works 7050..21050/2000\n"
+          "B works 10000..22000/100\n"
+          "cost 22000       => down 5000, split 10000+\n"
+          "workers 22000    => AB\n"
+          "violations 22000 => 12050 single leader: A and B work at once for more than 1.00 s\n");
+}
+
+TEST(of_three_workers_none_is_said_to_have_worked_all_the_time) {
+    begin_service(false, 0);
+    STORY(service, "A works 0..8000/100\n"
+                   "B works 5030..12000/100\n"
+                   "C works 7060..11060/100\n"
+                   "overlap 12000 => two or more of A, B and C worked at once for 6.0 s\n");
+}
+
+TEST(a_late_batch_and_a_later_takeover_are_not_joined) {
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100\n"
+                   "A pauses 5050\n"
+                   "B works 10000..35000/100\n"
+                   "A resumes 20000\n"
+                   "A works 20050\n"
+                   "B stops 35010\n"
+                   "A works 40000..45000/100\n"
+                   "cost 45000 => down 10000, split 0\n");
+}
+
+TEST(the_idle_time_follows_the_rhythm_before_the_run_is_ready) {
+    begin_service(false, 0);
+    STORY(service,
+          "A works 0..6000/1000\n"
+          "A works 8300\n"
+          "A works 10800..12800/1000\n"
+          "measure 13000 => Work was checked: a copy works while its lines are at most 2.4 "
+          "s apart (--set idle).\n"
+          "cost 13000    => down 2500, split 0\n");
+
+    system_setup(&header)->idle_us = MS(1500);
+    STORY(service, "cost 13000 => down 4800, split 0\n");
+}
+
+TEST(a_rhythm_is_known_only_after_its_longest_silence_has_ended) {
+    begin_service(false, 0);
+    count--; /* it is not ready */
+    STORY(service, "A works 0..50/10\nA works 5000..5050/10\nA works 10000..10050/10\n");
+    FOR_EACH (ms, "50", "2500", "5050", "9000") {
+        play(MS(atol(ms)));
+        assert_false(work_rhythm_is_known(&system_state(&monitor.state)->work, MS(atol(ms))));
+    }
+
+    play(MS(10050));
+    assert_true(work_rhythm_is_known(&system_state(&monitor.state)->work, MS(10050)));
+}
+
+TEST(each_lock_is_measured_on_its_own) {
+    begin_service(false, 0);
+    STORY(service,
+          "A works 0..20000/100 mail\n"
+          "B works 50..6050/100 bills\n"
+          "cost 6000  => down 0, split 0\n"
+          "story 9000 => 6050 nobody works under the lock `bills`\n"
+          "C works 10050..20000/100 bills\n"
+          "cost 12000 => down 4000, split 0\n"
+          "B works 15010..17010/100 bills\n"
+          "violations 20000 => 16010 single leader: B and C work at once under the lock `bills` "
+          "for more than 1.00 s\n"
+          "measure 20000 => [...] The numbers are the worst of the locks `mail` and `bills`.\n");
+}
+
+TEST(an_outage_beyond_the_limit_is_dated_from_the_last_work) {
+    begin_service(false, 0);
+    header.max_downtime_us = MS(3000);
+    STORY(service, "A works 0..5000/100\n"
+                   "violations 7900\n"
+                   "violations 8100 => 8000 downtime limit: the cluster was down for more than "
+                   "3.00 s from 5.000 s on: no copy worked\n");
+}
+
+/* ---- belief ---- */
+
+TEST(a_belief_lasts_from_its_beginning_to_its_end_even_in_silence) {
+    begin_service(true, 0);
+    STORY(service,
+          "A begins 0\n"
+          "B begins 10000\n"
+          "cost 10500       => down 0, split 500+\n"
+          "violations 11100\n"
+          "violations 11200 => 11000 single leader: A and B work at once for more than 1.00 s\n"
+          "A ends 32500\n"
+          "story 33000 => [...]10000 split brain: A still believed for 22.5 s that it held the "
+          "lock, after B had begun to work[...]\n"
+          "B exits 34000\n"
+          "cost 36000       => down 2000+, split 22500\n"
+          "measure 36000    => Belief was checked, not work: [...]\n");
+}
+
+TEST(a_paused_believer_does_not_work_until_it_resumes) {
+    begin_service(true, 0);
+    STORY(service, "A begins 0\n"
+                   "A pauses 5000\n"
+                   "B begins 10000\n"
+                   "A resumes 20000\n"
+                   "A ends 20300\n"
+                   "cost 25000    => down 5000, split 300\n"
+                   "overlap 25000 => A resumed and still believed for 300 ms that it held the "
+                   "lock, after B had begun to work\n");
+}
+
+TEST(copies_that_take_turns_have_neither_downtime_nor_a_story) {
+    begin_service(true, OVERLAP_ANY_US);
+    STORY(service, "A begins 0..20000/2000\nA ends 200..20200/2000\n"
+                   "B begins 1000..19000/2000\nB ends 1200..19200/2000\n"
+                   "cost 20500 => down 0, split 0\n"
+                   "violations 20500\n"
+                   "story 20500 => 0 all start; [...] only B works\n");
+}
+
+/* ---- sums ---- */
+
+TEST(overlaps_add_up_from_one_fault_to_the_next) {
+    begin_service(true, 0);
+    STORY(service, "A begins 0\n"
+                   "B begins 2000..8000/2000\n"
+                   "B ends 2300..8300/2000\n"
+                   "A heals 5000\n"
+                   "violations 7900\n"
+                   "violations 30000 => 8100 single leader: A and B work at once, and with no "
+                   "fault between them the overlaps add up to more than 1.00 s\n"
+                   "A faults 5000\n"
+                   "violations 30000\n");
+
+    begin_service(false, 0);
+    STORY(service, "A works 0..20000/100\n"
+                   "B works 5050..5650/100\n"
+                   "violations 30000\n"
+                   "C works 9050..9650/100\n"
+                   "violations 30000 => 9450 single leader: A and C work at once, and [...]\n");
+}
+
+TEST(faults_do_not_divide_an_overlap_that_goes_on) {
+    begin_service(true, 0);
+    STORY(service,
+          "A begins 0\n"
+          "B begins 5000\n"
+          "A faults 5600\n"
+          "A faults 6200\n"
+          "violations 30000 => 6000 single leader: A and B work at once for more than 1.00 s\n");
+}
+
+/* ---- tokens ---- */
+
+TEST(a_holder_may_repeat_or_raise_its_token_and_each_lock_has_its_own) {
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "A works 5100 =6\n"
+                   "A exits 5200\n"
+                   "A works 7000 =6\n"
+                   "B works 9000 =18446744073709551615\n"
+                   "C works 9500 =0 mail\n"
+                   "violations 30000\n"
+                   "late 30000\n");
+}
+
+TEST(a_token_that_falls_or_is_given_twice_fails_once) {
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "B works 8000..12000/100 =5\n"
+                   "violations 30000 => 8000 rising tokens: B took over with token 5 after A had "
+                   "used token 5\n");
+
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "B works 8000 =1\n"
+                   "B works 8100 =2\n"
+                   "violations 30000 => 8000 rising tokens: B took over with token 1 after A had "
+                   "used token 5\n"
+                   "story 8200 => [...]8000 B has got token 1 after A had used token 5\n"
+                   "late 30000\n");
+
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "A works 5100 =1\n"
+                   "violations 30000 => 5100 rising tokens: A began anew with token 1 after it had "
+                   "used token 5\n");
+
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "B works 6000 =9\n"
+                   "A exits 7000\n"
+                   "A works 9000 =7\n"
+                   "violations 30000 => 9000 rising tokens: A took over with token 7 after B had "
+                   "used token 9\n");
+}
+
+TEST(a_holder_that_gets_its_own_token_again_from_an_empty_store_fails) {
+    FOR_EACH (loss, "A exits 5200\n", "A ends 5200\n") {
+        begin_service(false, 0);
+        STORY(service, "A works 0..5000/100 =1\n"
+                       "D stops 5100\nD wipes 5300\nD starts 6000\n"
+                       "A works 8000 =1\n"
+                       "violations 9000\n");
+        STORY(service, loss);
+        STORY(service, "violations 9000 => 8000 rising tokens: A began anew with token 1 after it "
+                       "had used token 1\n");
+    }
+}
+
+TEST(late_work_is_no_new_holder_and_excuses_no_overlap) {
+    begin_service(false, 0);
+    STORY(service,
+          "A works 0..5000/100 =5\n"
+          "A pauses 5050\n"
+          "B works 8000..20000/100 =6\n"
+          "A resumes 10000\n"
+          "A works 10050 =5\n"
+          "violations 30000\n"
+          "late 30000 => A worked with token 5 after B had used token 6: the resource must refuse "
+          "that work\n"
+          "story 11000 => [...]10050 the resource must refuse A's work with token 5 after B had "
+          "used token 6[...]\n"
+          "A works 10150..29000/100 =5\n"
+          "violations 30000 => 11050 single leader: A and B work at once for more than 1.00 s\n");
+
+    begin_service(true, 0);
+    STORY(service, "A begins 0 =1\n"
+                   "A pauses 5000\n"
+                   "B begins 8000 =2\n"
+                   "late 9000\n"
+                   "A resumes 10000\n"
+                   "A ends 10200\n"
+                   "violations 30000\n"
+                   "late 30000 => A worked with token 1 [...]\n");
+}
+
+TEST(a_holder_that_was_held_up_before_its_first_line_is_only_late) {
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "C works 9000..12000/100 =7\n"
+                   "B works 11050 =6\n"
+                   "violations 30000\n"
+                   "late 30000 => B worked with token 6 after C had used token 7[...]\n");
+
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "B pauses 6000\n"
+                   "C works 9000..12000/100 =7\n"
+                   "B resumes 13000\n"
+                   "B works 13050..19000/100 =6\n"
+                   "violations 30000\n");
+}
+
+TEST(a_copy_that_takes_the_work_over_with_an_old_token_fails) {
+    begin_service(false, 0);
+    STORY(service, "A works 0..5000/100 =5\n"
+                   "B works 6000..9000/100 =6\n"
+                   "A works 15000..19000/100 =5\n"
+                   "violations 30000 => 16700 rising tokens: A took over with token 5 after B had "
+                   "used token 6\n");
+}
+
+TEST(copies_that_take_turns_need_a_new_token_for_each) {
+    begin_service(true, 0);
+    STORY(service, "A begins 0 =1\nA ends 300\nB begins 2000 =2\nB ends 2300\n"
+                   "A begins 4000 =1\nA ends 4300\nB begins 6000 =2\nB ends 6300\n"
+                   "violations 7000\n"
+                   "A begins 8000 =1\nA ends 8300\n"
+                   "violations 9000 => 8000 rising tokens: A took over with token 1 [...]\n"
+                   "A faults 3500\n"
+                   "violations 9000\n");
+}
+
+static bool needs_fencing(void) {
+    const struct work *work = &system_state(&monitor.state)->work;
+    play(MS(30000));
+    return work_needs_fencing(work, &work->worst);
+}
+
+TEST(fencing_is_not_advised_if_there_is_a_token_or_different_jobs_may_have_met) {
+    begin_service(true, 0);
+    STORY(service, "A begins 2000\nA pauses 5000\nB begins 8000\nA resumes 9000\nA ends 9200\n");
+    assert_true(needs_fencing());
+
+    system_setup(&header)->groups.has_token = true;
+    assert_false(needs_fencing());
+
+    system_setup(&header)->groups.has_token = false;
+    STORY(service, "B begins 0\nB ends 200\n");
+    assert_false(needs_fencing());
+}
+
+/* ---- against a second reading ---- */
+
+/* Copies work in random stretches, with a line every 100 ms and long breaks, so that the truth is
+ * known for each millisecond. */
+TEST(the_numbers_are_those_of_the_stretches) {
+    enum { END_MS = 40000 };
+    for (uint64_t seed = 1; seed <= 60; seed++) {
+        static uint8_t working[END_MS];
+        const bool has_three = seed % 2 == 0;
+        struct rng rng;
+        rng_init(&rng, seed);
+        memset(working, 0, sizeof working);
+        begin_service(false, 0);
+
+        for (uint8_t node = A; node <= (has_three ? C : B); node++) {
+            long from = node == A ? 0 : 4000 + 100 * (long)rng_below(&rng, 100) + 30 * node;
+            for (long until; from < END_MS - 12000;
+                 from = until + 100 * (7 + (long)rng_below(&rng, 120))) {
+                until = from + 100 * (from == 0 ? 35 : 10 + (long)rng_below(&rng, 60));
+                add_work(node, WORK_PIECE, text_temp("%ld..%ld/100", from, until), "", "");
+                for (long ms = from; ms < until; ms++)
+                    working[ms]++;
+                add_own(SYSTEM_EVENT_EXIT, node, MS(until + 1));
+            }
+        }
+
+        int64_t split_us = 0, down_us = 0, gap_us = 0;
+        for (long ms = 0; ms <= END_MS; ms++) {
+            split_us += ms < END_MS && working[ms] > 1 ? MS(1) : 0;
+            down_us += (ms == END_MS || working[ms] > 0) && gap_us > MS(600) ? gap_us : 0;
+            gap_us = ms < END_MS && working[ms] == 0 ? gap_us + MS(1) : 0;
+        }
+
+        play(MS(END_MS));
+        const struct summary summary = summary_of(&monitor.state, MS(END_MS));
+        /* Where a third copy takes the place of another, a part of one gap can be missed. */
+        assert_in_range(summary.split_brain_us, time_max(split_us - (has_three ? MS(300) : 0), 0),
+                        split_us);
+        assert_int_equal(summary.downtime_us, down_us);
+        assert_int_equal(interval_us[SUMMARY_DOWNTIME], down_us);
+        assert_true(has_three || interval_us[SUMMARY_SPLIT_BRAIN] == split_us);
+    }
+}
+
+/* ---- one's own election, in which D is a fourth node ---- */
+
+/* The fault, if there is one, strikes at 4000. */
+static void begin_election(bool is_belief, const char *fault) {
+    begin_service(is_belief, MS(1000));
+    header.subject = &subject_system;
+    system_setup(&header)->store_nodes = 0;
+    system_setup(&header)->has_roles_by_work = true;
+    text_copy(add(EVENT_ROLE, D, 0)->role_name, EVENT_WORD_BYTES, "follower");
+    if (fault != NULL)
+        assert_true(command_parse(fault, 4, &add(EVENT_COMMAND, NODE_NONE, MS(4000))->command));
+}
+
+static void rivals_after(const char *fault, struct text *out) {
+    begin_election(false, fault);
+    service("B works 0..200/100", out);
+    service("A works 1000..9000/100", out);
+    service("B works 5050..8050/100", out);
+    service("overlap 9000", out);
+}
+
+TEST(the_node_without_a_majority_is_blamed) {
+    STORY(
+        rivals_after,
+        "isolate B => B began to work without a majority, and did so beside A for 3.0 s\n"
+        "isolate A => A went on working without a majority, and did so beside B for 3.0 s\n"
+        "cut A B => A and B each reached a majority but not each other, and both worked for 3.0 s\n"
+        "cut C D => B began to work beside A, and both worked for 3.0 s\n");
+}
+
+TEST(the_first_election_is_no_split_brain_and_its_silence_no_usual_gap) {
+    begin_election(false, NULL);
+    STORY(service, "A works 0..1200/100\n"
+                   "B works 50..1150/100\n"
+                   "A works 2400..5000/100\n"
+                   "A works 6000..7000/100\n"
+                   "cost 7000 => down 1000, split 0\n");
+    assert_string_equal(violations, "");
+}
+
+TEST(what_the_first_election_has_ended_is_in_no_later_sum) {
+    begin_election(false, NULL);
+    STORY(service, "A works 0..9000/100\n"
+                   "B works 50..950/100\n"
+                   "B works 1650..1750/100\n"
+                   "B works 5050..5550/100\n"
+                   "cost 9000 => down 0, split 500\n");
+    assert_string_equal(violations, "");
+}
+
+TEST(the_tokens_of_an_election_must_rise) {
+    begin_election(false, NULL);
+    STORY(service, "A works 0..5000/100 =4\n"
+                   "B works 6000..7000/100 =4\n"
+                   "violations 7000 => 6000 rising tokens: B took over with token 4 after A had "
+                   "used token 4\n");
+}
+
+TEST(a_split_brain_that_outlasts_the_start_fails) {
+    begin_election(true, NULL);
+    STORY(service, "A begins 100\n"
+                   "B begins 200\n"
+                   "overlap 4000 => A and B worked at once from the start, before any fault\n");
+    assert_non_null(strstr(violations, "A and B work at once"));
+}

@@ -1,0 +1,257 @@
+/* Every key does something on each of its pages and is in the help; a script of keys with a mistake
+ * is refused. */
+#include "core/base/macros.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/subject_scenario.h"
+#include "core/tell/story.h"
+#include "core/trace/command.h"
+#include "core/trace/subject_trace.h"
+#include "tui/draw/cells.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/pages/incident.h"
+#include "tui/pages/page_glossary.h"
+#include "tui/pages/page_partition.h"
+#include "tui/pages/page_prompt.h"
+#include "tui/pages/pages.h"
+#include "tui/script.h"
+#include "tui/terminal/codes.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/keymap.h"
+#include "tui/widgets/page.h"
+
+#include "unit/tui_driver.h"
+
+static struct cells before;
+
+/* How to open each page in a state in which all its keys have an effect.  For the output of
+ * programs see tests/cli/dashboard/programs.txt. */
+static const struct way {
+    const struct page *page;
+    const char *type;
+    int press[5];
+} ways[] = {
+    { &main_page, "", { CODE_WHEEL_UP } },
+    { &space_time_page, "t", { CODE_END, CODE_UP, CODE_UP, CODE_PAGE_UP } },
+    { &why_page, "y", { CODE_LEFT, CODE_PAGE_DOWN } },
+    { &menu_page, "L", { CODE_DOWN, CODE_DOWN } },
+    { &partition_page, "p", { 0 } },
+    { &prompt_page, ":heal A B\n:theme dark\n:ki ki", { CODE_UP, CODE_LEFT } },
+    { &help_page, "?", { CODE_DOWN } },
+    { &glossary_page, ":help\n", { CODE_PAGE_DOWN } },
+    { &events_page,
+      ":note 1\n:note 2\n:note 3\n:note 4\n:note 5\n:note 6\n:note 7\ne",
+      { CODE_UP } },
+    { &search_page, "L/a le", { CODE_LEFT, CODE_DOWN } },
+};
+enum { WAYS = COUNT_OF(ways) };
+
+/* The keys of a page, except those that quit or write a file. */
+static int codes_of(const struct page *page, int out[4 * KEY_CODES_MAX]) {
+    const struct key *keys[KEYS_MAX];
+    int count = 0;
+    for (int i = keymap_of_page(&pages_of_ring, page, keys); i-- > 0;) {
+        key_function *function = keys[i]->press;
+        if (function == key_quit || (keys[i]->flags & KEY_WRITES))
+            continue;
+        if (page == &main_page && text_equal(keys[i]->label, "q"))
+            continue;
+        if (keys[i]->label[0] != '^')
+            count += key_codes(keys[i], out + count);
+    }
+    return count;
+}
+
+TEST(esc_leaves_every_page_and_f10_quits_there) {
+    for (const struct way *way = ways; way < ways + WAYS; way++) {
+        open_with_leader("");
+        type(way->type);
+        assert_ptr_equal(page_on_top(&d), way->page);
+        assert_true(keymap_find(&d, CODE_F10)->press == key_quit);
+        for (int code = ' '; way->page->kind == PAGE_INPUT && code <= '~'; code++)
+            assert_null(keymap_find(&d, code)); /* it is text there */
+        press(CODE_ESC);
+        assert_true(page_on_top(&d) != way->page || way->page == &main_page);
+    }
+}
+
+TEST(all_arrows_select_a_node_and_stay_in_the_present) {
+    static const struct {
+        int code;
+        uint8_t selected;
+    } steps[] = {
+        { CODE_RIGHT, 1 }, { CODE_DOWN, 2 }, { CODE_UP, 1 }, { CODE_LEFT, 0 }, { CODE_LEFT, 4 }
+    };
+    open_with_leader("");
+    for (size_t i = 0; i < COUNT_OF(steps); i++) {
+        press(steps[i].code);
+        assert_int_equal(d.selected, steps[i].selected);
+        assert_false(d.playhead->past);
+    }
+}
+
+TEST(the_key_of_a_page_is_not_taken_by_another) {
+    open_ring("");
+    for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
+        int codes[KEY_CODES_MAX];
+        if ((*page)->key.help == NULL || key_codes(&(*page)->key, codes) == 0)
+            continue;
+        const struct key *key = keymap_find(&d, codes[0]);
+        if (key != &(*page)->key && (key->press != key_page || key->help != NULL))
+            fail_msg("%s: %s is taken", (*page)->title, key->label);
+    }
+}
+
+/* A misspelt name would be a key that does nothing. */
+TEST(every_name_in_a_table_is_a_key) {
+    for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
+        const struct key *keys[KEYS_MAX];
+        for (int i = keymap_of_page(&pages_of_ring, *page, keys); i-- > 0;) {
+            char names[200];
+            int codes[KEY_CODES_MAX];
+            snprintf(names, sizeof names, "%s %s", keys[i]->label,
+                     keys[i]->also ? keys[i]->also : "");
+            for (char *name = strtok(names, " "); name != NULL; name = strtok(NULL, " ")) {
+                if (key_codes(&(struct key){ .label = name }, codes) == 0 &&
+                    !text_equal(name, "arrows"))
+                    fail_msg("%s: %s is not a key", (*page)->title, name);
+            }
+        }
+    }
+}
+
+TEST(with_readonly_no_key_acts_on_the_ring) {
+    open_with_leader("");
+    d.readonly = true;
+    const int recorded = d.command_log->count; /* the first leader */
+    for (const struct way *way = ways; way < ways + WAYS; way++) {
+        int codes[4 * KEY_CODES_MAX];
+        for (int i = codes_of(way->page, codes); i-- > 0;) {
+            page_home(&d);
+            page_open(&d, &main_page);
+            if (d.playhead->past)
+                press('n');
+            type(way->type);
+            press(codes[i]);
+            press(CODE_ENTER);
+            assert_int_equal(d.command_log->count, recorded);
+            assert_int_equal(d.speed_permille, 1000);
+            assert_false(d.paused);
+        }
+    }
+}
+
+TEST(every_key_changes_the_screen_on_each_of_its_pages) {
+    for (const struct way *way = ways; way < ways + WAYS; way++) {
+        const bool must_scroll = way->page == &why_page || way->page == &help_page;
+        const int rows = must_scroll ? 12 : 30;
+        int codes[4 * KEY_CODES_MAX];
+        for (int i = codes_of(way->page, codes); i-- > 0;) {
+            if (codes[i] == '1')
+                continue; /* already selected */
+            open_with_leader("");
+            pass(US_PER_S);
+            type(way->type);
+            for (const int *code = way->press; *code != 0; code++) {
+                draw_at(rows, 100);
+                press(*code);
+            }
+            draw_at(rows, 100);
+            before = *d.cells;
+            press(codes[i]);
+            draw_at(rows, 100);
+            if (!d.over && memcmp(&before.cell, &d.cells->cell, sizeof before.cell) == 0)
+                fail_msg("%s: %s does nothing", way->page->title, code_name(codes[i]).data);
+        }
+    }
+}
+
+TEST(the_help_of_every_page_fits_80x24) {
+    for (const struct way *way = ways; way < ways + WAYS; way++) {
+        if (way->page == &help_page || way->page->kind == PAGE_INPUT)
+            continue;
+        open_with_leader("");
+        type(way->type);
+        press(CODE_F1);
+        draw_at(24, 80);
+        assert_ptr_equal(page_on_top(&d), &help_page);
+        assert_int_equal(page_sheet_state(&d, &help_page)->top_max, 0);
+
+        const struct key *keys[KEYS_MAX];
+        for (int i = keymap_of_page(d.page_set, way->page, keys); i-- > 0;) {
+            if (keymap_is_explained(&d, way->page, keys[i]) && !shows(keys[i]->help))
+                fail_msg("%s: the help of %s is not whole", way->page->title, keys[i]->label);
+        }
+    }
+}
+
+static void is_in_glossary(const char *text) {
+    glossary_open(&d, text);
+    if (shows("nothing here contains"))
+        fail_msg("%s is not found", text);
+    page_home(&d);
+}
+
+TEST(the_glossary_finds_every_command_and_statement) {
+    open_ring("");
+    struct prompt_word word;
+    for (int i = 0; prompt_word_at(&d, i, &word) && word.help != NULL; i++)
+        is_in_glossary(word.help);
+    for (int i = 0; subjects_command(i) != NULL; i++)
+        is_in_glossary(subjects_command(i)->syntax);
+    for (int i = 0; subjects_condition(i) != NULL; i++)
+        is_in_glossary(subjects_condition(i)->syntax);
+}
+
+TEST(one_cut_link_does_not_change_the_partition_that_p_offers) {
+    open_with_leader("");
+    type(":cut A B\np");
+    assert_int_equal(partition_group[0], partition_group[1]);
+    assert_int_not_equal(partition_group[0], partition_group[2]);
+}
+
+TEST(the_cursor_stays_on_its_moment_however_long_the_story_gets) {
+    open_with_leader("");
+    type("3");
+    for (int i = 0; i < STORY_STEPS_MAX; i++)
+        type("kr");
+    incident_pick(&d, STORY_STEPS_MAX / 2);
+    const uint64_t first = d.story_cursor.story.step[d.story_cursor.at].first;
+    type("krkr");
+    draw_at(30, 100);
+    assert_true(d.story_cursor.picked);
+    assert_int_equal(d.story_cursor.at, STORY_STEPS_MAX / 2 - 4);
+    assert_int_equal(d.story_cursor.story.step[d.story_cursor.at].first, first);
+}
+
+/* A semicolon is a newline. */
+static void check_script(const char *line, struct text *out) {
+    struct statement_error error;
+    char *text = text_temp("%s", line);
+    for (char *end; (end = strchr(text, ';')) != NULL;)
+        *end = '\n';
+    const uint32_t number = script_parse(text, strlen(text), false, &error);
+    if (number > 0)
+        text_addf(out, "%u:%u: %s", number, error.column, error.message);
+}
+
+TEST(a_mistake_in_a_script_is_reported_with_its_place) {
+    STORY(check_script, "key k;  wiat \"x\" => 2:3: [...]did you mean `wait`?[...]\n"
+                        "key                => 1:4: [...]expected one of Enter, Esc[...]\n"
+                        "key k Entr         => 1:7: [...]did you mean `Enter`?[...]\n"
+                        "key xyzzy          => 1:5: [...]not `xyzzy`[...]\n"
+                        "wait x             => 1:6: [...]expected a text in \"...\"[...]\n"
+                        "wait \"x           => 1:6: [...]no closing \"[...]\n"
+                        "wait \"\"          => 1:6: [...]the text is empty[...]\n"
+                        "wait \"x\" 5       => 1:10: [...]`5` needs a unit[...]\n"
+                        "wait \"x\" 5s 6s   => 1:13: [...]expected the end of the line[...]\n"
+                        "sleep 0s           => 1:7: [...]a duration above 0[...]\n"
+                        "resize 0x5         => 1:8: [...]expected COLUMNSxROWS[...]\n"
+                        "resize 80x24x      => 1:8: [...]expected COLUMNSxROWS[...]\n"
+                        "click 3            => 1:8: [...]expected a column of the screen[...]\n"
+                        "click 111 3        => 1:7: [...]expected a row of the screen[...]\n"
+                        "type \"ä\"         => 1:6: [...]only ASCII[...]\n"
+                        "quit now           => 1:6: [...]expected the end of the line[...]\n");
+    assert_int_equal(script_parse("key \0k", 6, false, &(struct statement_error){ 0 }), 1);
+}
