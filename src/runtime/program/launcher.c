@@ -24,8 +24,9 @@ extern char **environ;
 #endif
 
 /* $1 is the folder; the lines "+ PID" and "- PID" say which groups exist.  A process that has left
- * its group still has our folder in its environment; "." says that there is no such process.  The
- * user's PATH may lack our tools. */
+ * its group still has our folder in its environment; "." says that there is no such process.  A
+ * process that is in exec() has no environment, so those that killed groups have just started get a
+ * moment.  The user's PATH may lack our tools. */
 static char guard[] =
     "trap '' HUP INT QUIT TERM TSTP\n"
     "PATH=/usr/bin:/bin${PATH:+:$PATH}\n"
@@ -35,6 +36,7 @@ static char guard[] =
     "    else all=\"${all%% $pid *} ${all#* $pid }\"; fi\n"
     "done\n"
     "for pid in $all; do kill -KILL \"-$pid\"; done\n"
+    "[ \"$all\" = ' ' ] || sleep 0.5\n"
     "while [ \"$sign\" != . ] && found=$(grep -lsF \"NODE_DIR=$1/\" /proc/[0-9]*/environ)\n"
     "    [ -n \"$found\" ]; do\n"
     "    for file in $found; do file=${file%/environ}; kill -KILL \"${file#/proc/}\"; done\n"
