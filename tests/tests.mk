@@ -40,9 +40,9 @@ TESTS_web := $(call found,web/*.js)
 TESTS_pages := $(wildcard README.md assets/manual/*.md src/*.md tests/README.md tests/oracles/*/README.md)
 TESTS_lint := $(wildcard .ci/lint/*)
 
-# $(call saying,WORD): the tests that have a comment `WORD: why` in their first lines.
+# $(call saying,WORD): the tests that have a line of comment `WORD: why`.
 CANDIDATES := $(foreach k,$(KINDS),$(TESTS_$(k)))
-saying = $(shell awk 'FNR > 12 { nextfile } /^[\#\/* ]*$(1): / { print FILENAME; nextfile }' $(CANDIDATES) /dev/null)
+saying = $(shell grep -lE '^(.|/[*]) $(1): ' $(CANDIDATES) /dev/null)
 containing = $(foreach t,$(CANDIDATES),$(if $(strip $(foreach o,$(1),$(findstring $o,$t))),$t))
 
 ifneq ($(ONLY),)
@@ -91,7 +91,7 @@ chaos: ## the tests that say `threads:`, under ThreadSanitizer
 prove: ## every row of the model checker's tables
 	$(AGAIN) ALL=1 TEST_TIMEOUT=3600 ONLY=oracles/prove/
 golden: ## write the outputs in transcripts and pages anew (then read the diff); ONLY=part-of-path
-	$(AGAIN) GOLDEN_UPDATE=1 KINDS='$(KINDS) pages'
+	$(AGAIN) GOLDEN_UPDATE=1 KINDS='$(sort $(KINDS) pages)'
 fuzz: ## libFuzzer (clang) looks for inputs that crash, FUZZ_SECONDS=20 for each target
 	@$(MAKE) --no-print-directory CC=clang SAN=fuzz fuzz-search
 .PHONY: fuzz-search $(FUZZERS:%=%.search)
@@ -115,7 +115,7 @@ systems: ## every real system and store that is installed is tried once; ARGS='N
 measure: ## surveys each installed real system, for the manual's tables; ARGS='NAME... -- OPTION...'
 libraries: ## how six lock libraries bear each fault: the manual's table; ARGS='NAME...'
 bench pictures mutate systems measure libraries: all
-	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' tests/tools/$@/run $(ARGS)
+	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' TESTS='$(TESTS)' tests/tools/$@/run $(ARGS)
 
 # ---- style --------------------------------------------------------------------
 .PHONY: tidy

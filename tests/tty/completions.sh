@@ -1,4 +1,5 @@
 #!/bin/bash
+# no sanitizer: it mostly runs other programs.
 # Goal: bash, zsh and fish find what `make install` left, and complete with it whatever can stand on a
 # line.  Method: tmux is the terminal; somebody types, and presses Tab.
 set -u

@@ -1,3 +1,4 @@
+/* slow: a search without reductions. */
 /* Three searches must give the same answer: the model checker with all reductions, the same with
  * `--set reduction=no`, and the plain search of lib_plain.c.  An answer is the verdict and, where
  * all holds, the set of decisions and the longest recovery.  They are asked about chosen rings and

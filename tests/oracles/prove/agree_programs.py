@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# slow: a search without reductions.
 """`ringleader test --only model -- PROGRAM` and plain_programs.py give the same verdict: on programs of the
 gallery, and on the random broken elections of tests/data/nodes/mistaken.c.
 

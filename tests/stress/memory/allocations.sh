@@ -1,4 +1,5 @@
 #!/bin/bash
+# deep: more failing allocations, and all commands.
 # Every allocation of every command may fail: then the program says so and exits with 4, or nobody
 # notices.  Each command is played for each place at which it allocates (fail.c, beside).
 set -u

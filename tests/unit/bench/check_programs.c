@@ -1,3 +1,4 @@
+/* slow: it starts thousands of programs. */
 /* The reductions of `test --only model -- PROGRAM` change no verdict and lose no state.  The
  * programs are the random broken elections of tests/data/nodes/mistaken.c. */
 #include "bench/check/model.h"

@@ -1,3 +1,4 @@
+/* no sanitizer: millions of states. */
 /* A reduction leaves out no behaviour.  Small rings are explored with and without it.  Every state
  * that is reached without it must also be reached with it, with no fewer faults left.  For `acks`
  * and `unused acks`, states with an acknowledgement in flight are skipped; for `order of steps`,

@@ -1,3 +1,4 @@
+/* deep: more random cases. */
 /* Random faults: a plan stays within what its policy guarantees, violates nothing, brings about the
  * situations that matter, and finds broken rules; a plan that fails can be shortened. */
 #include "bench/faults/fault_plan.h"

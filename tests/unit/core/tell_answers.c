@@ -1,3 +1,4 @@
+/* deep: more random cases. */
 /* Every event and every state of a node has an answer to "why?", with its numbers.  trace_rig.h
  * explains the notation.  With five nodes and quorum majority L is 275 and P 280.556. */
 #include "core/base/macros.h"

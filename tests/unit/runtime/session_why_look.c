@@ -1,3 +1,4 @@
+/* deep: more random cases. */
 /* The answers to "why?" agree with the protocol.  In runs with random faults, the answer that an
  * event's recorded reason gives is compared with the one derived from the state before it. */
 #include "bench/faults/fault_plan.h"

@@ -1,3 +1,4 @@
+/* deep: more random cases. */
 /* Where the parts of the screen, the panels and the links are, for every size and every ring. */
 #include "core/base/macros.h"
 #include "core/base/node.h"

@@ -1,3 +1,4 @@
+/* deep: more random cases. */
 /* The automatic speed shows every election slowly, from the candidacy to the last vote, and is
  * never slow for no reason. */
 #include "core/base/macros.h"
