@@ -121,7 +121,7 @@ static inline struct input input_of(const char *text) {
     char *line = text_temp("%s", text);
     struct input input = { .kind = INPUT_TIME,
                            .now_us = next_time(&line),
-                           .membership = { .members = set_all(config.nodes), .version = 1 } };
+                           .membership = { .members = set_all(config.nodes) } };
     struct message *message = &input.message;
     for (const char *word; *(word = next_word(&line)) != '\0';) {
         if (text_equal(word + 1, "'s")) {

@@ -7,8 +7,6 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 
-#define US_PER_DAY (86400 * US_PER_S)
-
 struct date {
     int year, month, day; /* each from 1 */
 };

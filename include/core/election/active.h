@@ -29,7 +29,6 @@
 struct membership {
     struct node_set members;
     struct node_set absent; /* known dead: neither member nor joining; may be skipped at once */
-    uint32_t version;       /* 1 at the start, +1 with each change */
     uint32_t granted;       /* greatest term in which a lease was granted; 0: none yet */
 };
 
@@ -43,7 +42,7 @@ struct active {
     uint8_t nodes;
     uint8_t pending_count;
     struct node_set members;
-    uint32_t version;
+    uint32_t version;   /* 1 at the start, +1 with each change */
     uint32_t granted;   /* as in struct membership */
     int64_t changed_us; /* last change; TIME_PAST before the first */
     int64_t delay_us;

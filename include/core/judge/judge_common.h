@@ -12,7 +12,6 @@ enum { FLYING_MAX = 8192 }; /* more than all pipes and inboxes of ten nodes hold
 struct judge_channel {
     uint64_t last_id;                              /* ids rise in the order of sending */
     uint64_t last_delivered[NODES_MAX][NODES_MAX]; /* [from][to], without reordered messages */
-    uint64_t sent, delivered, dropped;
     uint32_t flying_count, ended_count;
     struct flying {
         uint64_t id;

@@ -38,7 +38,6 @@ enum run_cause {
 #define X(symbol, name) CAUSE_##symbol,
     RUN_CAUSES(X)
 #undef X
-    RUN_CAUSE_COUNT
 };
 
 struct verdict {

@@ -34,21 +34,17 @@ void outage_describe(const struct outage *self, struct text *out);
 
 /* A leader can act while its lease runs and it is awake. */
 struct availability {
-    int64_t leaderless_us;       /* in all, how long none could; includes the first election */
-    int64_t split_us;            /* in all, how long two or more could */
-    struct outage longest, last; /* length 0: there was none */
-    struct node_set leaders;     /* those that can act now */
-    bool are_rivals;             /* state_leaders_conflict() holds for them */
-    int64_t since_us;            /* when one of these two last changed */
-    int64_t until_us;            /* when the first of their leases ends, or TIME_NEVER */
-    enum outage_cause cause;     /* of that change */
-    uint8_t node;                /* whose event it was */
-    /* Figures for the leaders that can also commit (state_can_commit()), to compare elections by.
-     */
-    int64_t unable_us, harm_us; /* none could; two or more could */
-    struct node_set able;
-    bool serves; /* one of them reaches the nodes that it needs to commit or to renew its lease */
-    int64_t able_us; /* counted up to here */
+    int64_t split_us; /* in all, how long two or more could */
+    struct {
+        int64_t from_us, length_us;
+    } longest; /* in which none could, even the first election; length 0: there was none */
+    struct node_set leaders; /* those that can act now */
+    bool are_rivals;         /* state_leaders_conflict() holds for them */
+    int64_t since_us;        /* when one of these two last changed */
+    int64_t until_us;        /* when the first of their leases ends, or TIME_NEVER */
+    struct node_set able;    /* the leaders that can also commit: see state_can_commit() */
+    int64_t harm_us;         /* in all, how long two or more could */
+    int64_t able_us;         /* counted up to here */
     /* What trace/summary.h makes the four numbers of.  Downtime is the time after the first
      * election in which `able` is empty. */
     int64_t downtime_us;
@@ -72,15 +68,15 @@ int64_t state_first_leader_due_us(const struct state *self, int64_t limit_us);
 
 /* Finds out which leaders can act and commit from t_us on, and updates `out` after accounting
  * for the time until then.  `cause` and `node` tell what has happened to whom; they are kept if
- * the leaders change, to explain an outage. */
+ * an outage begins, to explain it. */
 void availability_update(const struct state *self, int64_t t_us, enum outage_cause cause,
                          uint8_t node, struct availability *out);
 /* Brings `out` up to now_us by ending, in order, each lease that has run out; no event tells of
  * that.  out->until_us is when the first lease of an acting leader ends. */
 void availability_expire(const struct state *self, int64_t now_us, struct availability *out);
 
-/* From t_us on these leaders can act.  Returns whether that is a change. */
-bool availability_take_leaders(const struct state *self, int64_t t_us, struct node_set leaders,
+/* From t_us on these leaders can act. */
+void availability_take_leaders(const struct state *self, int64_t t_us, struct node_set leaders,
                                bool are_rivals, struct availability *out);
 
 /* Accounts for the time from the last change of the acting leaders up to until_us: as a split

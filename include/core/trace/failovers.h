@@ -19,7 +19,6 @@ enum strike {
 
 struct failover {
     int64_t from_us, length_us;
-    uint8_t old_leader, new_leader;
     bool is_by_fault; /* from_us is when a fault struck the old leader */
 };
 

@@ -81,7 +81,7 @@ struct state_node {
     int64_t changed_us;      /* its last start, stop, pause, resume or change of role */
     int64_t revived_us;      /* its last start, unless that was the common one */
     int64_t drifted_us;      /* the last change of its clock's rate */
-    uint64_t accepted, refused; /* writes */
+    uint64_t refused;        /* writes */
 };
 
 /* A message on its way. */
@@ -91,7 +91,6 @@ struct state_flight {
     uint8_t from, to, origin;
     enum message_kind message;
     bool routine, direct;
-    uint32_t term;
     struct node_set votes;
     int64_t sent_us, due_us;
     int64_t left_us;             /* of a heartbeat: when it left its origin */
@@ -136,8 +135,7 @@ struct state {
     bool minority_elects; /* a program has won an election on a side without a majority */
     uint64_t elections;
     int64_t disturbed_us;            /* the last command, start, or loss of a leader */
-    uint64_t accepted, refused;      /* writes at the shared resource */
-    uint32_t fence;                  /* the highest fencing token accepted */
+    uint64_t refused;                /* writes at the shared resource */
     uint64_t broken[PROPERTY_COUNT]; /* violations, including expected ones */
     struct busy busy;
     OWN_ROOM(31 * 1024);

@@ -653,7 +653,7 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
     if (config->policy == QUORUM_ACTIVE)
         context.membership = active_membership(&self->active);
     else
-        context.membership = (struct membership){ .members = set_all(config->nodes), .version = 1 };
+        context.membership = (struct membership){ .members = set_all(config->nodes) };
 
     log->count = 0;
     log->forged = false;

@@ -120,7 +120,6 @@ struct membership active_membership(const struct active *self) {
     return (struct membership){
         .members = self->members,
         .absent = set_minus(set_minus(set_all(self->nodes), self->members), active_joining(self)),
-        .version = self->version,
         .granted = self->granted,
     };
 }

@@ -62,7 +62,6 @@ static void free_ended_slots(struct judge_channel *self) {
 /* Records a message that has been sent, after checking that its id is above all earlier ones. */
 static void judge_send(struct monitor *monitor, const struct event *event) {
     struct judge_channel *self = &monitor->channel;
-    self->sent++;
     if (event->id <= self->last_id) {
         report_message(monitor, event, "has an id that is not above all earlier ones");
         return;
@@ -131,11 +130,6 @@ static void judge_arrival(struct monitor *monitor, const struct event *event, bo
         else if (!message->reordered)
             *last = event->id;
     }
-
-    if (delivered)
-        self->delivered++;
-    else
-        self->dropped++;
 
     message->ended = true;
     self->ended_count++;

@@ -5,7 +5,6 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/trace/cuts.h"
 #include "core/trace/failovers.h"
 #include "core/trace/leaders.h"
 #include "core/trace/property.h"
@@ -16,22 +15,18 @@ void availability_count_leaders(struct availability *self, int64_t separated_us,
     const int64_t length_us = until_us - self->since_us;
     if (self->are_rivals)
         self->split_us += time_min(separated_us, until_us) - time_min(separated_us, self->since_us);
-    if (!set_is_empty(self->leaders) || length_us <= 0)
-        return;
 
-    self->leaderless_us += length_us;
-    self->last = (struct outage){ self->since_us, length_us, self->cause, self->node, NULL };
-    if (length_us > self->longest.length_us)
-        self->longest = self->last;
+    if (set_is_empty(self->leaders) && length_us > self->longest.length_us) {
+        self->longest.from_us = self->since_us;
+        self->longest.length_us = length_us;
+    }
 }
 
-/* Accounts for the time up to until_us by the leaders that could commit: it adds to unable_us if
- * none served, to harm_us if several could, and to the downtime if none could. */
+/* Accounts for the time up to until_us by the leaders that could commit: it adds to harm_us if
+ * several could, and to the downtime if none could. */
 static void count_able(struct availability *self, int64_t until_us) {
     const int64_t length_us = until_us - self->able_us;
     self->able_us = until_us;
-    if (!self->serves)
-        self->unable_us += length_us;
     if (self->are_rivals && leaders_are_several(self->able) && length_us > 0) {
         if (self->last_harm_until_us != until_us - length_us)
             self->last_harm_from_us = until_us - length_us;
@@ -90,27 +85,24 @@ static void note_split_brain(const struct state *self, struct availability *out)
         out->harmful = out->able;
 }
 
-bool availability_take_leaders(const struct state *self, int64_t t_us, struct node_set leaders,
+void availability_take_leaders(const struct state *self, int64_t t_us, struct node_set leaders,
                                bool are_rivals, struct availability *out) {
     if (set_equal(leaders, out->leaders) && are_rivals == out->are_rivals)
-        return false;
+        return;
 
     availability_count_leaders(out, self->separated_us, t_us);
     out->are_rivals = are_rivals;
     out->leaders = leaders;
     out->since_us = t_us;
-    return true;
 }
 
 void availability_update(const struct state *self, int64_t t_us, enum outage_cause cause,
                          uint8_t node, struct availability *out) {
-    const struct node_set all = set_all(self->elect.nodes);
     const struct node_set was_able = out->able;
     struct node_set leaders = SET_EMPTY;
     count_able(out, t_us);
     out->until_us = TIME_NEVER;
     out->able = SET_EMPTY;
-    out->serves = false;
 
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
         if (!state_leads(self, i, t_us) || self->node[i].paused)
@@ -118,22 +110,13 @@ void availability_update(const struct state *self, int64_t t_us, enum outage_cau
 
         leaders = set_with(leaders, i);
         out->until_us = time_min(out->until_us, self->node[i].lease_us);
-        if (!state_can_commit(self, i))
-            continue;
-
-        out->able = set_with(out->able, i);
-        /* A leader that is cut off from a quorum can no longer renew its lease. */
-        out->serves |= !self->subject->has_known_quorum ||
-                       state_is_quorum(self, cuts_group(&self->cuts, all, i));
+        if (state_can_commit(self, i))
+            out->able = set_with(out->able, i);
     }
 
     note_split_brain(self, out);
     update_downtime(self, t_us, cause, node, leaders, was_able, out);
-    if (!availability_take_leaders(self, t_us, leaders, state_leaders_conflict(self, leaders), out))
-        return;
-
-    out->cause = cause;
-    out->node = node;
+    availability_take_leaders(self, t_us, leaders, state_leaders_conflict(self, leaders), out);
 }
 
 void availability_expire(const struct state *self, int64_t now_us, struct availability *out) {

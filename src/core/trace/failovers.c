@@ -204,7 +204,7 @@ static void count_failover(struct failovers *self, const struct state *state, in
     if (self->lost_us == TIME_PAST && from_us == t_us)
         return;
 
-    self->last = (struct failover){ from_us, t_us - from_us, self->leader, successor, is_by_fault };
+    self->last = (struct failover){ from_us, t_us - from_us, is_by_fault };
     if (self->count++ == 0 || outranks(&self->last, &self->longest))
         self->longest = self->last;
 }

@@ -43,7 +43,6 @@ struct state_flight state_flight_of(const struct event *event, uint64_t number) 
         .message = event->message,
         .routine = event->routine,
         .direct = event->direct,
-        .term = event->term,
         .votes = event->votes,
         .sent_us = event->t_us,
         .left_us = event->sent_us,

@@ -87,9 +87,9 @@ static void lose_lease(struct state_node *node) {
     node->led = false;
 }
 
-/* Resets a node that starts or is revived.  It keeps its counts of writes, and gets the term and
- * the vote that the event tells.  A program keeps the term that it last reported, unless its disk
- * was wiped. */
+/* Resets a node that starts or is revived.  It keeps its count of refused writes, and gets the term
+ * and the vote that the event tells.  A program keeps the term that it last reported, unless its
+ * disk was wiped. */
 static void on_start(struct state *self, struct state_node *node, const struct event *event) {
     const struct state_node was = *node;
     *node = new_node;
@@ -98,7 +98,6 @@ static void on_start(struct state *self, struct state_node *node, const struct e
     node->silent = was.silent;
     /* Only a node that is polled can stop without a command or an error. */
     node->stop_cause = self->subject->is_polled ? STOP_EXIT : STOP_KILL;
-    node->accepted = was.accepted;
     node->refused = was.refused;
     node->term = self->subject->reports_roles ? was.term : event->term;
     node->began_empty = was.is_wiped;
@@ -333,11 +332,8 @@ static void on_node(struct state *self, const struct event *event) {
         node->released_us = event->t_us;
         break;
     case EVENT_WRITE:
-        self->accepted += event->accepted;
-        node->accepted += event->accepted;
         self->refused += !event->accepted;
         node->refused += !event->accepted;
-        self->fence = event->highest_token;
         break;
     default:
         break;

@@ -122,7 +122,6 @@ TEST(the_roster_has_the_members_the_dead_and_the_highest_granted_term) {
     STORY(change, "0 kill DC => list 2: ABC, C to leave at 200\n");
     EXPECT_TEXT(letters(active_membership(&space.list).members).data, "ABC");
     EXPECT_TEXT(letters(active_membership(&space.list).absent).data, "D");
-    assert_int_equal(active_membership(&space.list).version, 2);
     active_revived(&space.list, D, MS(10)); /* no member yet, but it must get messages */
     EXPECT_TEXT(letters(active_membership(&space.list).members).data, "ABC");
     EXPECT_TEXT(letters(active_membership(&space.list).absent).data, "-");

@@ -42,10 +42,10 @@ static void step(const char *line, struct text *out) {
     } else if (take(&line, "largest side")) {
         text_add(out, letters(state_connected(&ring)).data);
     } else if (take(&line, "longest outage")) {
-        text_add(out, ms_of(times.longest.length_us).data);
-        outage_describe(&times.longest, out);
+        text_add(out, ms_of(times.longest_down.length_us).data);
+        outage_describe(&times.longest_down, out);
     } else if (take(&line, "in all")) {
-        text_addf(out, "%s without a leader, %s with two", ms_of(times.leaderless_us).data,
+        text_addf(out, "%s without a leader, %s with two", ms_of(times.downtime_us).data,
                   ms_of(times.split_us).data);
     } else {
         put_line(line);
@@ -200,14 +200,13 @@ TEST(nodes_are_on_one_side_if_they_reach_each_other_both_ways_or_by_a_detour) {
 TEST(a_paused_leader_cannot_act_whatever_its_lease) {
     five(QUORUM_MAJORITY);
     STORY(step, "10 A leads term 1 until 9000\n"
-                "10 longest outage => 10 from 0.000 s on: the run began\n"
                 "1000 A pauses\n"
                 "6000 longest outage => 5000 from 1.000 s on: A was paused\n"
                 "6000 B leads term 1 until 9000\n"
-                "7000 in all => 5010 without a leader, 0 with two\n"
+                "7000 in all => 5000 without a leader, 0 with two\n"
                 "7000 A resumes\n"
                 "7500 longest outage => 5000 from 1.000 s on: A was paused\n"
-                "7500 in all => 5010 without a leader, 500 with two\n");
+                "7500 in all => 5000 without a leader, 500 with two\n");
 }
 
 TEST(nor_can_one_whose_lease_is_over_or_that_is_down) {
@@ -216,8 +215,8 @@ TEST(nor_can_one_whose_lease_is_over_or_that_is_down) {
                 "400 longest outage => 300 from 0.100 s on: A's lease expired\n"
                 "400 B leads term 1 until 500\n"
                 "400 C leads term 1 until 600\n"
-                "700 in all => 410 without a leader, 100 with two\n");
-    assert_int_equal(state_availability(&ring, MS(700)).last.from_us, MS(600));
+                "700 in all => 400 without a leader, 100 with two\n");
+    assert_int_equal(state_availability(&ring, MS(700)).last_down.from_us, MS(600));
     STORY(step, "700 B leads term 1 until 9000\n"
                 "700 B stops\n"
                 "1700 C leads term 1 until 9000\n"

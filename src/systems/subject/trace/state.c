@@ -209,8 +209,8 @@ static void follow_store(struct state *state, const struct event *event) {
     const struct sides sides = sides_of(state, leaders);
     const struct node_set distinct =
         own->writes.has_many_leaders ? leaders_of_sides(&sides, leaders) : leaders;
-    (void)availability_take_leaders(state, event->t_us, leaders, leaders_are_several(distinct),
-                                    &own->store);
+    availability_take_leaders(state, event->t_us, leaders, leaders_are_several(distinct),
+                              &own->store);
 }
 
 static void fold_service(struct state *state, const struct event *event) {
@@ -282,7 +282,6 @@ static void measure_writes(const struct state *state, int64_t now_us, struct ava
         return;
 
     const struct write_cost cost = writes_cost(&system_state(state)->writes, 0, now_us);
-    out->unable_us = cost.paused_us;
     out->harm_us = cost.two_us;
 }
 
@@ -296,7 +295,6 @@ static void measure_work(const struct state *state, int64_t now_us, struct avail
     const struct work *work = &system_state(state)->work;
     const struct work_cost cost = work_cost(work, now_us);
     out->downtime_us = cost.downtime_us;
-    out->unable_us = cost.downtime_us;
     out->longest_down = work_outage(work, cost.longest);
     out->last_down = work_outage(work, cost.last);
     out->until_us = cost.down_at_us;
