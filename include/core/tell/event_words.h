@@ -12,7 +12,7 @@
 #include "core/trace/state.h"
 
 /* Adds "B votes for A in term 1 (valid for 270 ms)".  `elect` is the run's: an expectation is told
- * with its timers, and no check is claimed that its broken rules skip.  NULL: it is not known. */
+ * with its timers, and no check is claimed that its broken rules skip. */
 void event_describe(const struct event *event, const struct elect_config *elect, struct text *out);
 
 /* Adds what the event's node would say, such as "I am the leader!", or nothing if it has no news.

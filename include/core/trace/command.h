@@ -258,7 +258,6 @@ enum who {
 #undef X
     WHO_COUNT
 };
-extern const char *const who_words[WHO_COUNT];
 
 /* Sets of words, with a bit for each enum who. */
 enum {

@@ -215,8 +215,6 @@ struct node_set state_leaders(const struct state *self, int64_t now_us);
 struct node_set state_lapsed(const struct state *self, int64_t now_us);
 /* Awake programs that never report a leader, and neither lead nor are candidates. */
 struct node_set state_silent(const struct state *self, int64_t now_us);
-/* Divides the awake primaries into the sides that have no path between them. */
-struct sides state_sides(const struct state *self, struct node_set primaries);
 /* Are these more leaders than the cluster may have?  Primaries are only if some that are awake have
  * no path between them. */
 bool state_leaders_conflict(const struct state *self, struct node_set leaders);

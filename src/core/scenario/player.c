@@ -43,10 +43,10 @@ static int64_t due_us(const struct player *self) {
     return (line->relative ? self->done_us : self->began_us) + length_us(self, line->time);
 }
 
-/* Returns who leads and follows, with this node as `leader`. */
-static struct who_context roles_now(const struct player *self, uint8_t leader) {
+/* Returns what the words of the current line's command stand for, with this node as `leader`. */
+static struct who_context context_of(const struct player *self, uint8_t leader) {
     struct who_context context = who_context_now(self->state, leader);
-    context.first = NODE_NONE;
+    anchor_apply(&self->watch.anchor, &current(self)->command, &current(self)->words, &context);
     return context;
 }
 
@@ -54,24 +54,20 @@ static struct who_context roles_now(const struct player *self, uint8_t leader) {
  * if it cannot be resolved yet. */
 static int commands_of(const struct player *self, uint8_t leader,
                        struct command out[STATEMENT_COMMANDS_MAX]) {
-    const struct statement *statement = current(self);
-    struct who_context context = roles_now(self, leader);
-    anchor_apply(&self->watch.anchor, &statement->command, &statement->words, &context);
-    return statement_commands(statement, &context, out);
+    const struct who_context context = context_of(self, leader);
+    return statement_commands(current(self), &context, out);
 }
 
 /* Does the current line's command speak of a `minority` although there is none? */
 static bool lacks_minority(const struct player *self, uint8_t leader) {
-    const struct statement *statement = current(self);
-    struct who_context context = roles_now(self, leader);
-    anchor_apply(&self->watch.anchor, &statement->command, &statement->words, &context);
-    return who_lacks_minority(&context, &statement->words);
+    const struct who_context context = context_of(self, leader);
+    return who_lacks_minority(&context, &current(self)->words);
 }
 
 /* Moves the anchor as the current line's command asks, with this node as `leader`. */
 static void aim(struct player *self, uint8_t leader) {
     const struct statement *statement = current(self);
-    const struct who_context now = roles_now(self, leader);
+    const struct who_context now = who_context_now(self->state, leader);
     anchor_aim(&self->watch.anchor, &statement->command, &statement->words, self->state, &now);
 }
 

@@ -55,7 +55,6 @@ static struct command without_names(const struct command *command) {
 static struct who_context roles_before(const struct role_tracker *self, const struct state *state,
                                        struct node_set nodes) {
     struct who_context context = who_context_now(state, set_first(self->leader));
-    context.first = NODE_NONE;
     context.followers = self->followers;
 
     /* In the built-in election a node's place in the ring matters.  Elsewhere one follower is as
@@ -164,6 +163,7 @@ static struct unresolved words_of(const struct roles *roles) {
 
 static struct roles find_roles(const struct role_tracker *self, const struct command *command,
                                const struct state *state) {
+    const struct roles by_name = { .leader = self->leader, .is_approximate = true };
     struct roles roles = { .leader = self->leader };
     struct node_set list[NODES_MAX];
     const int count = lists_of(command, list);
@@ -174,7 +174,7 @@ static struct roles find_roles(const struct role_tracker *self, const struct com
 
     /* A target is chosen for its own sake, so the command keeps its names. */
     if (!set_is_empty(command->target))
-        return (struct roles){ .leader = self->leader, .is_approximate = true };
+        return by_name;
 
     uint16_t used = 0;
     roles.rest = find_rest(command, self->leader, state->elect.nodes);
@@ -185,7 +185,7 @@ static struct roles find_roles(const struct role_tracker *self, const struct com
         /* `follower` is one node, so it cannot stand for two different ones. */
         roles.who[i] = words_for(self, command, state, list[i]);
         if (roles.who[i] == 0 || (roles.who[i] & used & WORD(FOLLOWER)) != 0)
-            return (struct roles){ .leader = self->leader, .is_approximate = true };
+            return by_name;
         used |= roles.who[i];
     }
 
@@ -194,7 +194,7 @@ static struct roles find_roles(const struct role_tracker *self, const struct com
     for (int i = 0; i < count; i++) {
         if (roles.who[i] != 0 && roles.who[i] != WORD(ALL) &&
             !will_mean(self, command, &words, i, list[i], state))
-            return (struct roles){ .leader = self->leader, .is_approximate = true };
+            return by_name;
     }
 
     return roles;

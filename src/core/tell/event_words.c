@@ -199,10 +199,7 @@ static void describe_voters(const struct event *event, struct text *out) {
 }
 
 void event_describe(const struct event *event, const struct elect_config *elect, struct text *out) {
-    static const struct elect_config unknown;
     const char *node = node_name(event->node);
-    if (elect == NULL)
-        elect = &unknown;
 
     switch (event->kind) {
     case EVENT_START:

@@ -272,8 +272,8 @@ static void note_report(struct view *self, const struct event *event) {
     switch (event->kind) {
     case EVENT_START:
         report->error[0] = '\0';
-        report->role[0] = report->error[0];
-        report->why[0] = report->error[0];
+        report->role[0] = '\0';
+        report->why[0] = '\0';
         report->role_word_us = event->t_us;
         report->follows_us = TIME_PAST;
         report->woken_us = TIME_PAST;

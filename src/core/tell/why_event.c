@@ -91,9 +91,6 @@ static void describe_side(const struct state *state, struct node_set side, struc
  * of each side; for a drift whether it is within rho. */
 static void explain_command(const struct state *state, const struct command *command,
                             struct why *out) {
-    /* A trace may come from anywhere, so its kinds are checked. */
-    if (command->kind >= COMMAND_COUNT)
-        return;
 
     const enum command_shape shape = command_info_of(command)->shape;
     const char *word = command_word(command);
@@ -195,9 +192,6 @@ static void explain_skip(const struct state *state, const struct why_case *about
     if (waited_us >= 2 * timeout_us)
         why_so(out, "it even waited %s, because other answers had come late",
                short_time(waited_us).data);
-    /* A foreign trace may name a skipped node that does not exist. */
-    if (next >= state->elect.nodes)
-        return;
 
     if (!state->node[next].live)
         why_so(out, "%s is down%s", to,
@@ -402,14 +396,10 @@ static void explain_list(const struct state *state, const struct event *event, s
 /* Explains a violation: what the property demands, and settings of the run that allow it. */
 static void explain_violation(const struct state *state, const struct event *event,
                               struct why *out) {
-    if (event->property < PROPERTY_COUNT) {
-        const enum property property = (enum property)event->property;
-        why_add_plain(out, WHY_IS_RULE, "no rule applies: this is the result of a check");
-        why_guard(out, false, "the property holds: %s is violated. It requires: %s",
-                  property_title(property), property_info(property)->help);
-    } else {
-        why_add_plain(out, WHY_IS_RULE, "a property that this program does not know");
-    }
+    const enum property property = (enum property)event->property;
+    why_add_plain(out, WHY_IS_RULE, "no rule applies: this is the result of a check");
+    why_guard(out, false, "the property holds: %s is violated. It requires: %s",
+              property_title(property), property_info(property)->help);
 
     if (state->elect.policy == QUORUM_NONE)
         why_add_plain(out, WHY_IS_NOTE,
@@ -630,7 +620,7 @@ void why_event_by_reports(const struct state *state, const struct why_case *abou
     if (event->kind == EVENT_HANG)
         why_so(out, "it neither receives nor sends until its disk is freed. If it is killed first, "
                     "the value is lost");
-    if (event->kind != EVENT_COMMAND || event->command.kind >= COMMAND_COUNT)
+    if (event->kind != EVENT_COMMAND)
         return;
 
     why_so(out, "%s", command_info_of(&event->command)->help);

@@ -22,7 +22,7 @@ const struct command_info command_info[] = { COMMANDS(X) };
 #undef X
 
 #define X(symbol, word, help) word,
-const char *const who_words[] = { WHO_WORDS(X) };
+static const char *const who_words[] = { WHO_WORDS(X) };
 #undef X
 
 const struct note_info note_info[] = {

@@ -271,7 +271,8 @@ struct node_set state_silent(const struct state *self, int64_t now_us) {
     return set;
 }
 
-struct sides state_sides(const struct state *self, struct node_set primaries) {
+/* Divides the awake primaries into the sides that have no path between them. */
+static struct sides sides_of(const struct state *self, struct node_set primaries) {
     return leaders_sides(&self->cuts, &self->voters.kinds, state_awake(self), primaries);
 }
 
@@ -279,7 +280,7 @@ bool state_leaders_conflict(const struct state *self, struct node_set leaders) {
     if (!self->has_many_leaders)
         return leaders_are_several(leaders);
 
-    const struct sides sides = state_sides(self, leaders);
+    const struct sides sides = sides_of(self, leaders);
     return leaders_are_several(leaders_of_sides(&sides, leaders));
 }
 
@@ -287,7 +288,7 @@ bool state_leads_with(const struct state *self, uint8_t one, uint8_t leader) {
     if (one == leader || !self->has_many_leaders || one == NODE_NONE || leader == NODE_NONE)
         return one == leader;
 
-    const struct sides sides = state_sides(self, state_claimants(self));
+    const struct sides sides = sides_of(self, state_claimants(self));
     return sides.first[one] != NODE_NONE && sides.first[one] == sides.first[leader];
 }
 

@@ -140,7 +140,7 @@ static void print_tail(const struct chaos *self) {
         const struct event *event = &self->tail[i % TAIL_EVENTS];
         char line[512];
         struct text text = text_in(line, sizeof line);
-        event_describe(event, NULL, &text);
+        event_describe(event, &(struct elect_config){ 0 }, &text);
         printf("#   %10" PRId64 " us %-8s %s\n", event->t_us, event_name(event), line);
     }
 }

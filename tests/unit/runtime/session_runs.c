@@ -294,7 +294,7 @@ static void live(const char *line, struct text *out) {
             text_add(out, out->length > 0 ? "; " : "");
             if (event.kind == EVENT_COMMAND)
                 text_addf(out, "%s ", short_duration(event.t_us).data);
-            event_describe(&event, NULL, out);
+            event_describe(&event, &(struct elect_config){ 0 }, out);
         }
     }
 }

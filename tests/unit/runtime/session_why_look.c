@@ -67,7 +67,7 @@ static bool has(enum why_kind kind) {
 static void fail_about(const struct event *event, const char *what) {
     char words[400];
     struct text text = text_in(words, sizeof words);
-    event_describe(event, NULL, &text);
+    event_describe(event, &(struct elect_config){ 0 }, &text);
     print_error("seed %llu, event %llu at %lld us: %s: %s\n", (unsigned long long)plan.seed,
                 (unsigned long long)event->seq, (long long)event->t_us, words, what);
     for (int i = 0; i < why.count; i++) {
