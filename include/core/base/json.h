@@ -17,6 +17,9 @@ enum { JSON_DEPTH_MAX = 32 };
  * first bad byte, or `length` if the text ends too early. */
 bool json_check(const char *text, size_t length, size_t *wrong);
 
+/* Likewise for a string, if it does not matter where that is wrong. */
+bool json_is_object(const char *string);
+
 enum json_type {
     JSON_NULL,
     JSON_BOOL,

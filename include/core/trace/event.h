@@ -85,6 +85,11 @@ enum { EVENT_TEXT_BYTES = 240, EVENT_WORD_BYTES = 24, EVENT_BODY_BYTES = 200 };
 /* Of one that is up, while its server has exited. */
 #define ROLE_NAME_EXITED "exited"
 
+/* Does this word for a role stand for no answer? */
+static inline bool role_is_unanswered(const char *word) {
+    return text_equal(word, ROLE_NAME_UNKNOWN) || text_equal(word, ROLE_NAME_STARTING);
+}
+
 /* Something that happened.  The comment at each member begins with the kinds of event that have it,
  * without their prefix EVENT_.  Members of a union share their bytes and belong to different kinds,
  * so look at `kind` before reading one, and initialise only one of them.

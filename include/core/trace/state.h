@@ -185,6 +185,9 @@ struct node_set state_wiped(const struct state *self);
  * of backers, as in Raft.  That assumption is dropped where the program is seen not to count
  * majorities: a minority has elected a leader, or two nodes lead in one term. */
 bool state_can_commit(const struct state *self, uint8_t leader);
+/* Is the rate of its clock within the drift that the timers allow for? */
+bool state_drift_is_allowed(const struct state *self, uint8_t node);
+
 /* Has the ring failed the node, so that its next pre-vote will ask the others directly? */
 bool state_pre_votes_directly(const struct state *self, uint8_t node);
 /* When a follower will start a pre-vote if nothing happens; TIME_NEVER for programs. */
@@ -201,6 +204,9 @@ struct node_set state_answers(const struct state *self, const struct state_fligh
 
 /* The nodes that run, paused or not. */
 struct node_set state_live(const struct state *self);
+/* The nodes that do not run. */
+struct node_set state_down(const struct state *self);
+
 /* The nodes that run and are not paused. */
 struct node_set state_awake(const struct state *self);
 /* The nodes that are down, wholly or in part: those for which `revive` has work. */
@@ -211,6 +217,9 @@ struct node_set state_resumable(const struct state *self);
 struct node_set state_claimants(const struct state *self);
 /* The nodes for which state_leads() holds. */
 struct node_set state_leaders(const struct state *self, int64_t now_us);
+/* Those of them that are not paused. */
+struct node_set state_awake_leaders(const struct state *self, int64_t now_us);
+
 /* The nodes whose role is leader although their lease is over. */
 struct node_set state_lapsed(const struct state *self, int64_t now_us);
 /* Awake programs that never report a leader, and neither lead nor are candidates. */

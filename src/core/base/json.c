@@ -177,6 +177,11 @@ bool json_check(const char *text, size_t length, size_t *wrong) {
     return good && scan.at == scan.end;
 }
 
+bool json_is_object(const char *string) {
+    size_t wrong;
+    return json_check(string, strlen(string), &wrong);
+}
+
 /* ---- reading what was checked ---------------------------------------------------------------- */
 
 static const char *after_blanks(const char *at) {

@@ -483,10 +483,7 @@ struct short_text short_count(uint64_t count) {
 struct short_text short_seconds(int64_t us) {
     /* Count in steps of 50 ms, so that half a tenth rounds up. */
     const int64_t tenths = (us / (50 * US_PER_MS) + 1) / 2;
-    struct short_text out;
-    text_format(out.data, sizeof out.data, "%lld.%d s", (long long)(tenths / 10),
-                (int)(tenths % 10));
-    return out;
+    return short_format("%lld.%d s", (long long)(tenths / 10), (int)(tenths % 10));
 }
 
 struct short_text short_format(const char *format, ...) {

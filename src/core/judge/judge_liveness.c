@@ -108,8 +108,7 @@ static void begin_phase(struct judge_liveness *self, const struct state *state,
         return;
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        const int64_t drift_ppm = state->drift_ppm[i];
-        if (drift_ppm > timers->drift_ppm || -drift_ppm > timers->drift_ppm)
+        if (!state_drift_is_allowed(state, i))
             return;
     }
 

@@ -133,11 +133,10 @@ static void judge_leader(struct monitor *monitor, uint8_t leader, uint32_t term)
 /* Does the node's last report tell its present state?  A poll that meets a library which is
  * shutting down may get an empty status. */
 static bool is_answering(const struct state *state, uint8_t node) {
-    const char *role = state->node[node].role_name;
     return !state->subject->is_polled ||
            (set_has(set_minus(state_awake(state), state->partly_down), node) &&
             state->node[node].stop_cause != STOP_SHUTDOWN &&
-            !text_equal(role, ROLE_NAME_STARTING) && !text_equal(role, ROLE_NAME_UNKNOWN));
+            !role_is_unanswered(state->node[node].role_name));
 }
 
 /* Holds a polled node to its last report from now on. */
@@ -258,8 +257,7 @@ static void track_disks(struct judge_programs *self, const struct command *comma
             continue;
 
         self->node[i].disk_failed |= command->fails;
-        self->node[i].has_disk_fault =
-            command->fails || command->hangs || command->is_full || command->delay_us > 0;
+        self->node[i].has_disk_fault = command_is_fault(command);
     }
 }
 
@@ -757,8 +755,7 @@ static void note_partition(struct judge_programs *self, const struct cuts *cuts)
 
 /* Do the messages of a leader that is awake reach one of these nodes? */
 static bool hear_a_leader(const struct state *state, struct node_set nodes) {
-    const struct node_set leaders =
-        set_and(state_leaders(state, state->now_us), state_awake(state));
+    const struct node_set leaders = state_awake_leaders(state, state->now_us);
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         if (set_has(leaders, i) && !set_is_empty(set_minus(nodes, state->cuts.blocked[i])))
             return true;
@@ -812,8 +809,7 @@ static void judge_recovery(struct monitor *monitor, int64_t now_us) {
     note_partition(&monitor->programs, &monitor->state.cuts);
     struct text text =
         violations_add_overdue(&monitor->found, deadline_us, PROPERTY_L1, "nobody leads");
-    const struct node_set leaders =
-        set_and(state_leaders(&monitor->state, deadline_us + 1), state_awake(&monitor->state));
+    const struct node_set leaders = state_awake_leaders(&monitor->state, deadline_us + 1);
     if (!set_is_empty(leaders)) {
         text_addf(&text, " but %s, which lacks a two-way link with most %s,",
                   short_set(leaders).data,

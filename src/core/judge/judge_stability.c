@@ -114,8 +114,7 @@ static void disturb(struct monitor *monitor, uint8_t at) {
 
 /* Is the node's clock within the allowed drift, and has it not been made to jump? */
 static bool keeps_time(const struct state *state, uint8_t at) {
-    const int64_t drift_ppm = state->drift_ppm[at], allowed_ppm = state->elect.timers.drift_ppm;
-    return drift_ppm <= allowed_ppm && -drift_ppm <= allowed_ppm && state->clock_offset_us[at] == 0;
+    return state_drift_is_allowed(state, at) && state->clock_offset_us[at] == 0;
 }
 
 /* Does the node run, with a disk that works and a clock within the allowed drift? */
@@ -183,9 +182,8 @@ static void on_command(struct monitor *monitor, const struct command *command) {
         self->commanded_us = monitor->state.now_us;
 
     if (command->kind == COMMAND_DISK) {
-        const bool is_bad = command->fails || command->hangs || command->delay_us > 0;
-        self->bad_disks = is_bad ? set_or(self->bad_disks, command->who)
-                                 : set_minus(self->bad_disks, command->who);
+        self->bad_disks = command_is_fault(command) ? set_or(self->bad_disks, command->who)
+                                                    : set_minus(self->bad_disks, command->who);
     } else if (command_info_of(command)->shape == SHAPE_PAIR) {
         /* It strikes the link of two nodes once, and leaves nothing in the state. */
         disturb(monitor, command->from);
@@ -364,7 +362,7 @@ static void add_backers(struct monitor *monitor) {
     if (set_is_empty(self->backers)) {
         self->backed_us = state->now_us;
         self->term = state->node[self->leader].term;
-        self->absent = set_minus(set_all(state->elect.nodes), state_live(state));
+        self->absent = state_down(state);
     }
 
     self->backers = set_or(self->backers, settled);
@@ -414,8 +412,7 @@ static void note_term(struct monitor *monitor, const struct event *event) {
 static void on_role(struct monitor *monitor, const struct event *event) {
     struct judge_stability *self = &monitor->stability;
     if (is_polled(monitor)) {
-        const bool is_mute = text_equal(event->role_name, ROLE_NAME_UNKNOWN) ||
-                             text_equal(event->role_name, "starting");
+        const bool is_mute = role_is_unanswered(event->role_name);
         self->mute =
             is_mute ? set_with(self->mute, event->node) : set_without(self->mute, event->node);
     }

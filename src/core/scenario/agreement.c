@@ -52,8 +52,7 @@ static struct node_set out_of_role(const struct state *state, struct node_set as
     struct node_set found = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const char *role = state->node[node].role_name;
-        if (text_equal(role, ROLE_NAME_STARTING) || text_equal(role, ROLE_NAME_UNKNOWN) ||
-            (set_has(silent, node) && !agreement_means_follower(role)))
+        if (role_is_unanswered(role) || (set_has(silent, node) && !agreement_means_follower(role)))
             found = set_with(found, node);
     }
 

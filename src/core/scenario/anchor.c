@@ -146,7 +146,7 @@ void anchor_settle(struct anchor *self, const struct unresolved *words, const st
 void anchor_event(struct anchor *self, const struct state *state) {
     const uint8_t anchor = set_first(self->node);
     const struct node_set all = set_all(state->elect.nodes);
-    self->down = set_minus(all, state_live(state));
+    self->down = state_down(state);
     if (anchor == NODE_NONE)
         return;
 

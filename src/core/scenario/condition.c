@@ -539,7 +539,7 @@ static struct node_set acting_leaders(const struct condition *self,
 
 /* Is the node awake and the leader, with no other that is awake in the same term or a later one? */
 static bool is_unrivalled(const struct state *state, uint8_t leader, int64_t now_us) {
-    const struct node_set awake = set_and(state_leaders(state, now_us), state_awake(state));
+    const struct node_set awake = state_awake_leaders(state, now_us);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (node != leader && set_has(awake, node) &&
             state->node[node].lease_term >= state->node[leader].lease_term)

@@ -18,7 +18,7 @@ static const char *lack_of_follower(const struct state *state, uint8_t node, int
     const uint8_t leader =
         is_silent ? state_leader(state, now_us) : state_acknowledged(state, node, now_us);
 
-    if (!set_has(set_and(state_leaders(state, now_us), state_awake(state)), leader))
+    if (!set_has(state_awake_leaders(state, now_us), leader))
         return "without a leader";
     if (!set_has(agreement_in_earshot(state, leader), node))
         return "out of the leader's reach";
@@ -39,8 +39,7 @@ static const char *lack_of(const struct state *state, uint8_t node, int64_t now_
 
     /* An old leader that comes back often leads on for a while, beside its successor. */
     if (status == STATUS_LEADER)
-        return state_leaders_conflict(state,
-                                      set_and(state_leaders(state, now_us), state_awake(state)))
+        return state_leaders_conflict(state, state_awake_leaders(state, now_us))
                    ? "not the only leader"
                    : NULL;
     if (agreement_means_follower(role))

@@ -34,8 +34,7 @@ static struct node_set in_need_of(const struct command *command, const struct st
  * the faults before it have struck. */
 static bool repairs_all(const struct command *command, const struct state *state) {
     if (command->kind == COMMAND_DISK)
-        return !command->fails && !command->hangs && command->delay_us == 0 &&
-               set_is_empty(state_stuck_disks(state));
+        return command_is_repair(command) && set_is_empty(state_stuck_disks(state));
 
     const struct node_set in_need = in_need_of(command, state);
     return !set_is_empty(in_need) && set_is_empty(set_minus(in_need, command->who));

@@ -193,7 +193,7 @@ static void describe_voters(const struct event *event, struct text *out) {
     }
 
     text_addf(out, "%s counts the vote%s of %s", node_name(event->node),
-              set_count(event->voters) == 1 ? "" : "s", short_names(event->voters).data);
+              plural(set_count(event->voters)), short_names(event->voters).data);
     if (!set_is_empty(event->next_voters))
         text_addf(out, ", and needs a majority of %s, too", short_names(event->next_voters).data);
 }
@@ -317,8 +317,7 @@ void event_add_body(const struct event *send, struct text *out) {
     enum { FIELDS_MAX = 3, FIELD_BYTES_MAX = 16 };
     const char *body = send->body;
     struct json_member field;
-    size_t wrong;
-    if (!json_check(body, strlen(body), &wrong))
+    if (!json_is_object(body))
         return;
 
     for (int count = 0; count < FIELDS_MAX && json_next(&body, &field);) {

@@ -5,8 +5,6 @@
  */
 #include "core/tell/situation.h"
 
-#include <stdlib.h>
-
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -139,7 +137,7 @@ static enum remedy remedy_for_quorum(const struct state *state) {
 static bool votes_outlast_leases(const struct state *state) {
     const struct elect_config *elect = &state->elect;
     for (uint8_t node = 0; node < elect->nodes; node++) {
-        if (llabs(state->drift_ppm[node]) > elect->timers.drift_ppm)
+        if (!state_drift_is_allowed(state, node))
             return false;
     }
 
@@ -267,6 +265,15 @@ static struct node_set cut_off_from(const struct state *state, uint8_t leader) {
     return set_minus(state_awake(state), state_component(state, leader));
 }
 
+/* The status line when these nodes reach the leader, but do not acknowledge it. */
+static struct phrase not_following(const struct state *state, struct node_set nodes, uint8_t leader,
+                                   struct synopsis *out) {
+    if (cuts_any(&state->cuts))
+        out->remedy = REMEDY_HEAL;
+    return why_phrase("%s %s not follow %s yet", words_names(nodes).data, verb(nodes, "does", "do"),
+                      node_name(leader));
+}
+
 /* "all 5 nodes", "both nodes" or "the 3 running nodes" */
 static struct phrase all_awake(const struct state *state) {
     const uint8_t awake = set_count(state_awake(state));
@@ -279,7 +286,7 @@ static struct phrase all_awake(const struct state *state) {
 /* The status line when all running nodes follow the leader, but others are down or paused.  Empty
  * if all nodes run. */
 static struct phrase absent_nodes(const struct state *state, struct synopsis *out) {
-    const struct node_set down = set_minus(set_all(state->elect.nodes), state_live(state));
+    const struct node_set down = state_down(state);
     const struct node_set absent =
         set_is_empty(down) ? set_minus(state_live(state), state_awake(state)) : down;
     if (set_is_empty(absent))
@@ -363,12 +370,8 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
                           verb(joining, "its vote does", "their votes do"));
 
     const struct node_set others = unaware(state, leader, now_us);
-    if (!set_is_empty(others)) {
-        if (cuts_any(&state->cuts))
-            out->remedy = REMEDY_HEAL;
-        return why_phrase("%s %s not follow %s yet", words_names(others).data,
-                          verb(others, "does", "do"), name);
-    }
+    if (!set_is_empty(others))
+        return not_following(state, others, leader, out);
 
     /* Under `quorum active`, half of all nodes or fewer can have a leader, which looks like a bug.
      */
@@ -434,12 +437,8 @@ static struct phrase one_program_leads(const struct state *state, uint8_t leader
     }
 
     const struct node_set others = unaware(state, leader, now_us);
-    if (!set_is_empty(others)) {
-        if (cuts_any(&state->cuts))
-            out->remedy = REMEDY_HEAL;
-        return why_phrase("%s %s not follow %s yet", words_names(others).data,
-                          verb(others, "does", "do"), name);
-    }
+    if (!set_is_empty(others))
+        return not_following(state, others, leader, out);
 
     const struct node_set awake = state_awake(state);
     if (set_count(awake) == 1)

@@ -112,8 +112,7 @@ static void quote_body(struct story_step *step, const char *body) {
         return;
 
     struct text type = text_local(NOTE_BYTES);
-    size_t wrong;
-    const char *value = json_check(body, strlen(body), &wrong) ? json_find(body, "type") : NULL;
+    const char *value = json_is_object(body) ? json_find(body, "type") : NULL;
     if (value != NULL)
         json_quote(value, &type);
     steps_quote(step, text_temp("{\"type\":%s}", value != NULL ? type.data : "null"));

@@ -158,8 +158,7 @@ static void add_word(struct story *self, const struct state *before, const struc
 static void on_role(struct story *self, const struct state *before, const struct event *event) {
     struct story_node *own = &self->node[event->node];
     const char *word = event->role_name;
-    const bool is_no_answer = before->subject->is_polled && (text_equal(word, ROLE_NAME_STARTING) ||
-                                                             text_equal(word, ROLE_NAME_UNKNOWN));
+    const bool is_no_answer = before->subject->is_polled && role_is_unanswered(word);
 
     if (own->is_returning && !is_no_answer) {
         own->is_returning = false;
@@ -257,10 +256,9 @@ static int answered_with(const struct event *event, bool is_yes) {
     const struct short_text type = plain_letters(event->message_type);
     const bool is_vote = strstr(type.data, "vote") != NULL;
     const int vote = strstr(type.data, "prevote") != NULL ? STORY_DENY_PRE_VOTE : STORY_DENY;
-    size_t wrong;
     if (is_vote && says_no(type.data))
         return is_yes ? NO_ANSWER : vote;
-    if (!json_check(event->body, strlen(event->body), &wrong))
+    if (!json_is_object(event->body))
         return NO_ANSWER;
 
     struct json_member member;

@@ -14,6 +14,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/tell/story.h"
+#include "core/tell/words.h"
 #include "core/trace/command.h"
 #include "core/trace/property.h"
 #include "core/trace/term.h"
@@ -92,14 +93,8 @@ static void add_nodes(const struct sentence *self, struct node_set nodes) {
     }
 }
 
-static void add_visible(struct text *out, const char *string) {
-    while (*string != '\0')
-        string += text_add_visible(out, string);
-}
-
 static void add_quotation(const struct sentence *self) {
-    add_visible(self->out, self->step->text);
-    text_add(self->out, self->step->text_is_cut ? "…" : "");
+    text_addf(self->out, "%s%s", self->step->text, self->step->text_is_cut ? "…" : "");
 }
 
 void sentence_expand(const struct sentence *self, const char *pattern) {
@@ -404,9 +399,7 @@ static void add_disk(const struct sentence *self) {
 static void add_tell(const struct sentence *self) {
     const struct story_step *step = self->step;
     struct text type = text_local(STORY_TEXT_BYTES);
-    size_t wrong;
-    const char *value =
-        json_check(step->text, strlen(step->text), &wrong) ? json_find(step->text, "type") : NULL;
+    const char *value = json_is_object(step->text) ? json_find(step->text, "type") : NULL;
     if (value != NULL && json_type_of(value) == JSON_STRING)
         json_string(value, &type);
 
@@ -414,7 +407,7 @@ static void add_tell(const struct sentence *self) {
     if (sentence_is_whole(self) && !step->text_is_cut)
         add_quotation(self);
     else
-        add_visible(self->out, type.length > 0 ? type.data : "something");
+        text_addf(self->out, "%s", type.length > 0 ? type.data : "something");
 }
 
 static const char *ordinal_ending(uint32_t number) {
@@ -540,8 +533,7 @@ static void add_detail(const struct sentence *self) {
 static void add_candidacies(const struct sentence *self) {
     const struct story_step *step = self->step;
     struct text *out = self->out;
-    text_addf(out, " since %" PRId64 ".%03d s", step->first_us / US_PER_S,
-              (int)(step->first_us % US_PER_S / US_PER_MS));
+    text_addf(out, " since %s", words_moment(step->first_us).data);
     if (step->term != TERM_NONE)
         sentence_expand(self, ", now in*");
 

@@ -36,6 +36,12 @@ static void guard_reach(const struct state *state, uint8_t node, struct why *out
               words_votes(state, reach).data, words_names(reach).data, state_quorum_size(state));
 }
 
+/* Adds the guard that the node is bound by no vote. */
+static void guard_free(const struct state *state, uint8_t node, int64_t now_us, struct why *out) {
+    const bool is_free = now_us >= state->node[node].vote_until_us;
+    why_guard(out, is_free, "%s", decision_free_guard(state, node, now_us, is_free).data);
+}
+
 /* Explains a node that is down or has not started: what it has stored, and what a revival would
  * do. */
 static void explain_down(const struct state *state, uint8_t node, int64_t now_us, struct why *out) {
@@ -85,8 +91,7 @@ static void explain_paused(const struct state *state, uint8_t node, int64_t now_
     if (node_state->role == ROLE_LEADER)
         why_guard(out, leads, "a valid lease: %s",
                   leads ? "its lease stays valid during the pause" : "its lease has expired");
-    why_guard(out, now_us >= node_state->vote_until_us, "%s",
-              decision_free_guard(state, node, now_us, now_us >= node_state->vote_until_us).data);
+    guard_free(state, node, now_us, out);
     why_if(
         out,
         "`resume %s` (the key s) lets it continue. It checks its lease before it reads any message",
@@ -170,8 +175,7 @@ static void explain_pre_candidate(const struct state *state, uint8_t node, int64
         state_reaches_quorum(state, node) || rule_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM);
     why_answer(out, "%s does not lead yet: it started a pre-vote %s", node_name(node),
                words_ago(time_minus(now_us, node_state->pre_vote_us)).data);
-    why_guard(out, now_us >= node_state->vote_until_us, "%s",
-              decision_free_guard(state, node, now_us, now_us >= node_state->vote_until_us).data);
+    guard_free(state, node, now_us, out);
     guard_reach(state, node, out);
     why_guard(out, false,
               "a successful pre-vote: its pre-vote has not succeeded yet; a round of the ring "
@@ -238,7 +242,7 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
 
     why_guard(out, true, "running: %s is neither down nor paused", name);
     out->line[out->count - 1].on_request = true;
-    why_guard(out, !bound, "%s", decision_free_guard(state, node, now_us, !bound).data);
+    guard_free(state, node, now_us, out);
     guard_reach(state, node, out);
     /* A node that keeps trying is a follower between its pre-votes. */
     why_guard(out, false, "a candidate: %s",

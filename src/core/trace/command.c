@@ -66,15 +66,14 @@ int64_t command_amount(const struct command *command) {
 }
 
 bool command_is_repair(const struct command *command) {
-    const bool is_nil = command_amount(command) == 0;
     switch (command_info_of(command)->shape) {
     case SHAPE_DURATION:
     case SHAPE_PERCENT:
     case SHAPE_DRIFT:
     case SHAPE_CLOCK:
-        return is_nil;
+        return command_amount(command) == 0;
     case SHAPE_DISK:
-        return is_nil && !command->fails && !command->hangs && command->delay_us == 0;
+        return !command->fails && !command->hangs && command->delay_us == 0;
     default:
         return command_has(command, ENDS_FAULT);
     }

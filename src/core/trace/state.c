@@ -4,6 +4,7 @@
  */
 #include "core/trace/state.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/macros.h"
@@ -142,6 +143,10 @@ bool state_can_commit(const struct state *self, uint8_t leader) {
     return voters_satisfy(&self->voters, leader, state_backers(self, leader));
 }
 
+bool state_drift_is_allowed(const struct state *self, uint8_t node) {
+    return llabs(self->drift_ppm[node]) <= self->elect.timers.drift_ppm;
+}
+
 bool state_pre_votes_directly(const struct state *self, uint8_t node) {
     return self->elect.policy != QUORUM_NONE &&
            !rule_broken(self->elect.broken, RULE_DIRECT_MESSAGES) &&
@@ -203,6 +208,10 @@ struct node_set state_live(const struct state *self) {
     return set;
 }
 
+struct node_set state_down(const struct state *self) {
+    return set_minus(set_all(self->elect.nodes), state_live(self));
+}
+
 struct node_set state_awake(const struct state *self) {
     struct node_set set = SET_EMPTY;
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
@@ -222,8 +231,7 @@ struct node_set state_wiped(const struct state *self) {
 }
 
 struct node_set state_revivable(const struct state *self) {
-    const struct node_set down = set_minus(set_all(self->elect.nodes), state_live(self));
-    return set_or(down, self->partly_down);
+    return set_or(state_down(self), self->partly_down);
 }
 
 struct node_set state_resumable(const struct state *self) {
@@ -251,6 +259,10 @@ struct node_set state_leaders(const struct state *self, int64_t now_us) {
             set = set_with(set, i);
     }
     return set;
+}
+
+struct node_set state_awake_leaders(const struct state *self, int64_t now_us) {
+    return set_and(state_leaders(self, now_us), state_awake(self));
 }
 
 struct node_set state_lapsed(const struct state *self, int64_t now_us) {
@@ -294,12 +306,11 @@ bool state_leads_with(const struct state *self, uint8_t one, uint8_t leader) {
 
 /* Returns the primary that stands for all of them, or NODE_NONE. */
 static uint8_t first_primary(const struct state *self, int64_t now_us) {
-    const struct node_set all = state_leaders(self, now_us);
-    const struct node_set awake = set_and(all, state_awake(self));
+    const struct node_set awake = state_awake_leaders(self, now_us);
     const struct node_set connected = set_and(awake, state_connected(self));
     if (!set_is_empty(connected))
         return set_first(connected);
-    return set_first(set_is_empty(awake) ? all : awake);
+    return set_first(set_is_empty(awake) ? state_leaders(self, now_us) : awake);
 }
 
 uint8_t state_leader(const struct state *self, int64_t now_us) {

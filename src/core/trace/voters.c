@@ -24,7 +24,7 @@ enum standing standing_after(enum standing before, const char *role) {
         { "removed", STANDING_NON_VOTER },  { ROLE_NAME_STORE_LEADER, STANDING_STORE },
         { "spare", STANDING_NON_VOTER },
     };
-    if (text_equal(role, ROLE_NAME_STARTING) || text_equal(role, ROLE_NAME_UNKNOWN))
+    if (role_is_unanswered(role))
         return before;
 
     for (size_t i = 0; i < COUNT_OF(words); i++) {
