@@ -187,7 +187,6 @@ struct node_set state_wiped(const struct state *self);
 bool state_can_commit(const struct state *self, uint8_t leader);
 /* Is the rate of its clock within the drift that the timers allow for? */
 bool state_drift_is_allowed(const struct state *self, uint8_t node);
-
 /* Has the ring failed the node, so that its next pre-vote will ask the others directly? */
 bool state_pre_votes_directly(const struct state *self, uint8_t node);
 /* When a follower will start a pre-vote if nothing happens; TIME_NEVER for programs. */
@@ -206,7 +205,6 @@ struct node_set state_answers(const struct state *self, const struct state_fligh
 struct node_set state_live(const struct state *self);
 /* The nodes that do not run. */
 struct node_set state_down(const struct state *self);
-
 /* The nodes that run and are not paused. */
 struct node_set state_awake(const struct state *self);
 /* The nodes that are down, wholly or in part: those for which `revive` has work. */
@@ -219,7 +217,6 @@ struct node_set state_claimants(const struct state *self);
 struct node_set state_leaders(const struct state *self, int64_t now_us);
 /* Those of them that are not paused. */
 struct node_set state_awake_leaders(const struct state *self, int64_t now_us);
-
 /* The nodes whose role is leader although their lease is over. */
 struct node_set state_lapsed(const struct state *self, int64_t now_us);
 /* Awake programs that never report a leader, and neither lead nor are candidates. */

@@ -101,8 +101,7 @@ void reader_describe_wanted(const struct reader *self, struct text *out) {
     }
 }
 
-/* Returns the wanted word of which the current one is probably a misspelling, or NULL.
- */
+/* Returns the wanted word of which the current one is probably a misspelling, or NULL. */
 static const char *guess_word(const struct reader *self) {
     const size_t length = self->end - self->at;
     const char *word = self->text + self->at, *words[READER_WANTED_MAX];

@@ -14,7 +14,7 @@
  *
  * The other timers are H between heartbeats, E between pre-votes, and TH, the timeout of a hop.
  * All times are on the node's own clock.  The rules have the numbers of `ringleader list
- * protocol`.
+ * rules`.
  *
  * To read the real protocol, take every broken(step, RULE_...) as false: `--break` uses it to
  * remove one safeguard and show what goes wrong.  Under the policy QUORUM_NONE, the textbook

@@ -904,7 +904,6 @@ static void judge_report(struct monitor *monitor, const struct event *event) {
             confirm_report(monitor, i);
         break;
     case EVENT_COMMAND:
-        /* A command is a fault if it does something to nodes or links. */
         if (command_disturbs(&event->command))
             self->faulted_us = event->t_us;
         if (event->command.kind == COMMAND_DISK)

@@ -115,7 +115,6 @@ const char *condition_unsuitable(const struct condition *self, const struct trac
         return "only leaders of the built-in election write to a shared resource; the nodes run "
                "programs";
 
-    /* `standing` is the pre-vote of the built-in election. */
     if (asks_for(self, STATUS_PRE_CANDIDATE))
         return "a program that requests votes is a `candidate`";
 
@@ -872,7 +871,6 @@ static void describe_leaders(const struct state *state, int64_t now_us, struct t
         if (!set_has(leaders, node))
             continue;
         text_addf(out, "%s%s leads", node == set_first(leaders) ? "" : ", ", node_name(node));
-        /* This adds " in term 3", or nothing if the leader reports no term. */
         term_describe(" in ", state->node[node].lease_term, out);
         if (state->node[node].paused)
             text_add(out, " but is paused");

@@ -224,7 +224,6 @@ void player_event(struct player *self, const struct event *event) {
         condition_forget_outages(&self->watch, event->t_us);
     }
 
-    /* Let the watch note an outage that this event has ended. */
     condition_event(&self->watch, state);
     watch(self, event->t_us);
     if (self->stage == STAGE_ASK && self->held_us == TIME_NEVER && reader_has_acted(self, event))
@@ -413,7 +412,6 @@ static bool judge(struct player *self, int64_t now_us, struct player_action *out
 /* Starts to watch the current line's condition.  It may need a command first. */
 static bool begin_watch(struct player *self, int64_t now_us, struct player_action *out) {
     self->stage = STAGE_WATCH;
-    /* Forget since when the previous condition has held. */
     condition_next(&self->watch);
     if (!condition_prepare(&self->watch, &current(self)->condition, self->state, now_us,
                            out->command))

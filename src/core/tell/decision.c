@@ -296,7 +296,7 @@ static bool is_true(const struct decision *decision, enum guard guard) {
         return decision->decider->term <= message->term;
     default:
         /* All others are never LOOK in the tables, and rule_of() has no rule for them. */
-        UNREACHABLE(); /* the reason decides all others */
+        UNREACHABLE();
     }
 }
 
@@ -533,7 +533,6 @@ static void describe_if_bound(const struct decision *decision, unsigned what_ifs
                    decision->name, heartbeat ? "have voted for it" : then);
     }
 
-    /* One more heartbeat would have renewed the vote, but only for P. */
     if (what_ifs & IF_VOTE_RENEWED) {
         /* One more heartbeat would have renewed the vote.  Its sender is named only if that
          * is another node, the vote ended within the last E, and votes bind in this run. */
@@ -847,7 +846,6 @@ static struct seen_message find_message(const struct state *state, const struct 
     } else if (own && (about->cause == NULL || about->cause->kind == EVENT_PRE_VOTE)) {
         /* No other message caused the step, so the node is alone on the ring, and has its own
          * message back at once, with its own vote. */
-        /* a node that is alone on the ring has its message back at once */
         message.sent_us = event->t_us;
         message.votes = set_of(event->node);
         message.known = true;

@@ -91,16 +91,13 @@ static void describe_side(const struct state *state, struct node_set side, struc
  * of each side; for a drift whether it is within rho. */
 static void explain_command(const struct state *state, const struct command *command,
                             struct why *out) {
-
     const enum command_shape shape = command_info_of(command)->shape;
     const char *word = command_word(command);
     why_so(out, "what `%s` does: %s", word, command_info_of(command)->help);
     describe_fixed(&by_command[command->kind], out);
-    /* `cuts` marks the commands that cut links.  Those with a duration or a percentage are the
-     * faults of messages: delay, loss and the like. */
     if (command_has(command, CUTS_LINKS))
         why_if(out, "`heal` (the key h) restores all links");
-    /* For those faults, an amount of 0 ends them. */
+    /* These are the faults of messages: delay, loss and the like. */
     if (shape == SHAPE_DURATION || shape == SHAPE_PERCENT)
         why_if(out, "`%s 0` turns it off", word);
 
@@ -389,7 +386,6 @@ static void explain_list(const struct state *state, const struct event *event, s
                "the leader",
                words_names(event->joining).data, short_time(timers_join_us(&elect->timers)).data);
 
-    /* RULE_MEMBERSHIP_DELAY is the pause between two changes. */
     (void)why_broken(state, RULE_MEMBERSHIP_DELAY, out);
 }
 
@@ -634,8 +630,6 @@ void why_event(const struct state *before, const struct why_case *about, struct 
     const bool violation = event->kind == EVENT_VIOLATION;
     struct text says = text_local(WHY_TEXT_BYTES);
     *out = (struct why){ .rule = -1 };
-    /* The description leaves out the checks that a broken rule skips.  Only the built-in
-     * election has known rules. */
     event_describe(event, &before->elect, &says);
     why_answer(out, "%s", says.data);
 

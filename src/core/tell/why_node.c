@@ -379,7 +379,6 @@ static void why_election_node(const struct view *view, uint8_t node, int64_t now
 void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
     const struct subject_tell *tell = subject_tell_of(view->header.subject);
     REQUIRE(node < view->header.elect.nodes);
-    /* rule = -1: the answer names no rule of the protocol. */
     *out = (struct why){ .rule = -1 };
 
     if (tell->why_node != NULL)

@@ -358,7 +358,6 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
         } while (++out->group_count < NODES_MAX && reader_word(in, "|"));
         return true;
     case SHAPE_DRIFT:
-        /* The text tells the user what was expected, and the two numbers are the bounds. */
         if (!who_read(in, 0, open, &out->who) ||
             !reader_int(in, "a clock error from -900000 to 900000 ppm", -DRIFT_STATEMENT_PPM_MAX,
                         DRIFT_STATEMENT_PPM_MAX, &ppm))

@@ -238,7 +238,6 @@ static void write_string(struct text *out, const char *string) {
         if (*string == '"' || *string == '\\')
             text_add_char(out, '\\');
 
-        /* Bytes that are not UTF-8 become "?". */
         if (*string != '\0')
             string += text_add_visible(out, text_character(string, SIZE_MAX) > 0 ? string : "?");
     }

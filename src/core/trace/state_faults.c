@@ -117,7 +117,6 @@ static void note_stop_cause(struct state *self, const struct command *command) {
 }
 
 void state_take_command(struct state *self, const struct command *command) {
-    /* A command disturbs if it does something to nodes or links. */
     if (command_disturbs(command))
         self->disturbed_us = self->now_us;
     cuts_command(&self->cuts, command);
