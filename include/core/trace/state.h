@@ -81,7 +81,7 @@ struct state_node {
     int64_t changed_us;      /* its last start, stop, pause, resume or change of role */
     int64_t revived_us;      /* its last start, unless that was the common one */
     int64_t drifted_us;      /* the last change of its clock's rate */
-    uint64_t accepted, refused; /* writes */
+    uint64_t refused;        /* writes */
 };
 
 /* A message on its way. */
@@ -91,7 +91,6 @@ struct state_flight {
     uint8_t from, to, origin;
     enum message_kind message;
     bool routine, direct;
-    uint32_t term;
     struct node_set votes;
     int64_t sent_us, due_us;
     int64_t left_us;             /* of a heartbeat: when it left its origin */
@@ -136,8 +135,7 @@ struct state {
     bool minority_elects; /* a program has won an election on a side without a majority */
     uint64_t elections;
     int64_t disturbed_us;            /* the last command, start, or loss of a leader */
-    uint64_t accepted, refused;      /* writes at the shared resource */
-    uint32_t fence;                  /* the highest fencing token accepted */
+    uint64_t refused;                /* writes at the shared resource */
     uint64_t broken[PROPERTY_COUNT]; /* violations, including expected ones */
     struct busy busy;
     OWN_ROOM(31 * 1024);
@@ -187,6 +185,8 @@ struct node_set state_wiped(const struct state *self);
  * of backers, as in Raft.  That assumption is dropped where the program is seen not to count
  * majorities: a minority has elected a leader, or two nodes lead in one term. */
 bool state_can_commit(const struct state *self, uint8_t leader);
+/* Is the rate of its clock within the drift that the timers allow for? */
+bool state_drift_is_allowed(const struct state *self, uint8_t node);
 /* Has the ring failed the node, so that its next pre-vote will ask the others directly? */
 bool state_pre_votes_directly(const struct state *self, uint8_t node);
 /* When a follower will start a pre-vote if nothing happens; TIME_NEVER for programs. */
@@ -203,6 +203,8 @@ struct node_set state_answers(const struct state *self, const struct state_fligh
 
 /* The nodes that run, paused or not. */
 struct node_set state_live(const struct state *self);
+/* The nodes that do not run. */
+struct node_set state_down(const struct state *self);
 /* The nodes that run and are not paused. */
 struct node_set state_awake(const struct state *self);
 /* The nodes that are down, wholly or in part: those for which `revive` has work. */
@@ -213,12 +215,12 @@ struct node_set state_resumable(const struct state *self);
 struct node_set state_claimants(const struct state *self);
 /* The nodes for which state_leads() holds. */
 struct node_set state_leaders(const struct state *self, int64_t now_us);
+/* Those of them that are not paused. */
+struct node_set state_awake_leaders(const struct state *self, int64_t now_us);
 /* The nodes whose role is leader although their lease is over. */
 struct node_set state_lapsed(const struct state *self, int64_t now_us);
 /* Awake programs that never report a leader, and neither lead nor are candidates. */
 struct node_set state_silent(const struct state *self, int64_t now_us);
-/* Divides the awake primaries into the sides that have no path between them. */
-struct sides state_sides(const struct state *self, struct node_set primaries);
 /* Are these more leaders than the cluster may have?  Primaries are only if some that are awake have
  * no path between them. */
 bool state_leaders_conflict(const struct state *self, struct node_set leaders);

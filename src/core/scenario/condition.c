@@ -115,7 +115,6 @@ const char *condition_unsuitable(const struct condition *self, const struct trac
         return "only leaders of the built-in election write to a shared resource; the nodes run "
                "programs";
 
-    /* `standing` is the pre-vote of the built-in election. */
     if (asks_for(self, STATUS_PRE_CANDIDATE))
         return "a program that requests votes is a `candidate`";
 
@@ -539,7 +538,7 @@ static struct node_set acting_leaders(const struct condition *self,
 
 /* Is the node awake and the leader, with no other that is awake in the same term or a later one? */
 static bool is_unrivalled(const struct state *state, uint8_t leader, int64_t now_us) {
-    const struct node_set awake = set_and(state_leaders(state, now_us), state_awake(state));
+    const struct node_set awake = state_awake_leaders(state, now_us);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (node != leader && set_has(awake, node) &&
             state->node[node].lease_term >= state->node[leader].lease_term)
@@ -872,7 +871,6 @@ static void describe_leaders(const struct state *state, int64_t now_us, struct t
         if (!set_has(leaders, node))
             continue;
         text_addf(out, "%s%s leads", node == set_first(leaders) ? "" : ", ", node_name(node));
-        /* This adds " in term 3", or nothing if the leader reports no term. */
         term_describe(" in ", state->node[node].lease_term, out);
         if (state->node[node].paused)
             text_add(out, " but is paused");

@@ -91,19 +91,13 @@ static void describe_side(const struct state *state, struct node_set side, struc
  * of each side; for a drift whether it is within rho. */
 static void explain_command(const struct state *state, const struct command *command,
                             struct why *out) {
-    /* A trace may come from anywhere, so its kinds are checked. */
-    if (command->kind >= COMMAND_COUNT)
-        return;
-
     const enum command_shape shape = command_info_of(command)->shape;
     const char *word = command_word(command);
     why_so(out, "what `%s` does: %s", word, command_info_of(command)->help);
     describe_fixed(&by_command[command->kind], out);
-    /* `cuts` marks the commands that cut links.  Those with a duration or a percentage are the
-     * faults of messages: delay, loss and the like. */
     if (command_has(command, CUTS_LINKS))
         why_if(out, "`heal` (the key h) restores all links");
-    /* For those faults, an amount of 0 ends them. */
+    /* These are the faults of messages: delay, loss and the like. */
     if (shape == SHAPE_DURATION || shape == SHAPE_PERCENT)
         why_if(out, "`%s 0` turns it off", word);
 
@@ -195,9 +189,6 @@ static void explain_skip(const struct state *state, const struct why_case *about
     if (waited_us >= 2 * timeout_us)
         why_so(out, "it even waited %s, because other answers had come late",
                short_time(waited_us).data);
-    /* A foreign trace may name a skipped node that does not exist. */
-    if (next >= state->elect.nodes)
-        return;
 
     if (!state->node[next].live)
         why_so(out, "%s is down%s", to,
@@ -395,21 +386,16 @@ static void explain_list(const struct state *state, const struct event *event, s
                "the leader",
                words_names(event->joining).data, short_time(timers_join_us(&elect->timers)).data);
 
-    /* RULE_MEMBERSHIP_DELAY is the pause between two changes. */
     (void)why_broken(state, RULE_MEMBERSHIP_DELAY, out);
 }
 
 /* Explains a violation: what the property demands, and settings of the run that allow it. */
 static void explain_violation(const struct state *state, const struct event *event,
                               struct why *out) {
-    if (event->property < PROPERTY_COUNT) {
-        const enum property property = (enum property)event->property;
-        why_add_plain(out, WHY_IS_RULE, "no rule applies: this is the result of a check");
-        why_guard(out, false, "the property holds: %s is violated. It requires: %s",
-                  property_title(property), property_info(property)->help);
-    } else {
-        why_add_plain(out, WHY_IS_RULE, "a property that this program does not know");
-    }
+    const enum property property = (enum property)event->property;
+    why_add_plain(out, WHY_IS_RULE, "no rule applies: this is the result of a check");
+    why_guard(out, false, "the property holds: %s is violated. It requires: %s",
+              property_title(property), property_info(property)->help);
 
     if (state->elect.policy == QUORUM_NONE)
         why_add_plain(out, WHY_IS_NOTE,
@@ -630,7 +616,7 @@ void why_event_by_reports(const struct state *state, const struct why_case *abou
     if (event->kind == EVENT_HANG)
         why_so(out, "it neither receives nor sends until its disk is freed. If it is killed first, "
                     "the value is lost");
-    if (event->kind != EVENT_COMMAND || event->command.kind >= COMMAND_COUNT)
+    if (event->kind != EVENT_COMMAND)
         return;
 
     why_so(out, "%s", command_info_of(&event->command)->help);
@@ -644,8 +630,6 @@ void why_event(const struct state *before, const struct why_case *about, struct 
     const bool violation = event->kind == EVENT_VIOLATION;
     struct text says = text_local(WHY_TEXT_BYTES);
     *out = (struct why){ .rule = -1 };
-    /* The description leaves out the checks that a broken rule skips.  Only the built-in
-     * election has known rules. */
     event_describe(event, &before->elect, &says);
     why_answer(out, "%s", says.data);
 

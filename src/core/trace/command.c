@@ -22,7 +22,7 @@ const struct command_info command_info[] = { COMMANDS(X) };
 #undef X
 
 #define X(symbol, word, help) word,
-const char *const who_words[] = { WHO_WORDS(X) };
+static const char *const who_words[] = { WHO_WORDS(X) };
 #undef X
 
 const struct note_info note_info[] = {
@@ -66,15 +66,14 @@ int64_t command_amount(const struct command *command) {
 }
 
 bool command_is_repair(const struct command *command) {
-    const bool is_nil = command_amount(command) == 0;
     switch (command_info_of(command)->shape) {
     case SHAPE_DURATION:
     case SHAPE_PERCENT:
     case SHAPE_DRIFT:
     case SHAPE_CLOCK:
-        return is_nil;
+        return command_amount(command) == 0;
     case SHAPE_DISK:
-        return is_nil && !command->fails && !command->hangs && command->delay_us == 0;
+        return !command->fails && !command->hangs && command->delay_us == 0;
     default:
         return command_has(command, ENDS_FAULT);
     }
@@ -359,7 +358,6 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
         } while (++out->group_count < NODES_MAX && reader_word(in, "|"));
         return true;
     case SHAPE_DRIFT:
-        /* The text tells the user what was expected, and the two numbers are the bounds. */
         if (!who_read(in, 0, open, &out->who) ||
             !reader_int(in, "a clock error from -900000 to 900000 ppm", -DRIFT_STATEMENT_PPM_MAX,
                         DRIFT_STATEMENT_PPM_MAX, &ppm))

@@ -4,6 +4,7 @@
  */
 #include "core/trace/state.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/macros.h"
@@ -43,7 +44,6 @@ struct state_flight state_flight_of(const struct event *event, uint64_t number) 
         .message = event->message,
         .routine = event->routine,
         .direct = event->direct,
-        .term = event->term,
         .votes = event->votes,
         .sent_us = event->t_us,
         .left_us = event->sent_us,
@@ -143,6 +143,10 @@ bool state_can_commit(const struct state *self, uint8_t leader) {
     return voters_satisfy(&self->voters, leader, state_backers(self, leader));
 }
 
+bool state_drift_is_allowed(const struct state *self, uint8_t node) {
+    return llabs(self->drift_ppm[node]) <= self->elect.timers.drift_ppm;
+}
+
 bool state_pre_votes_directly(const struct state *self, uint8_t node) {
     return self->elect.policy != QUORUM_NONE &&
            !rule_broken(self->elect.broken, RULE_DIRECT_MESSAGES) &&
@@ -204,6 +208,10 @@ struct node_set state_live(const struct state *self) {
     return set;
 }
 
+struct node_set state_down(const struct state *self) {
+    return set_minus(set_all(self->elect.nodes), state_live(self));
+}
+
 struct node_set state_awake(const struct state *self) {
     struct node_set set = SET_EMPTY;
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
@@ -223,8 +231,7 @@ struct node_set state_wiped(const struct state *self) {
 }
 
 struct node_set state_revivable(const struct state *self) {
-    const struct node_set down = set_minus(set_all(self->elect.nodes), state_live(self));
-    return set_or(down, self->partly_down);
+    return set_or(state_down(self), self->partly_down);
 }
 
 struct node_set state_resumable(const struct state *self) {
@@ -254,6 +261,10 @@ struct node_set state_leaders(const struct state *self, int64_t now_us) {
     return set;
 }
 
+struct node_set state_awake_leaders(const struct state *self, int64_t now_us) {
+    return set_and(state_leaders(self, now_us), state_awake(self));
+}
+
 struct node_set state_lapsed(const struct state *self, int64_t now_us) {
     /* At the beginning of time every lease runs, except those that are still pending. */
     return set_minus(state_leaders(self, TIME_PAST), state_leaders(self, now_us));
@@ -272,7 +283,8 @@ struct node_set state_silent(const struct state *self, int64_t now_us) {
     return set;
 }
 
-struct sides state_sides(const struct state *self, struct node_set primaries) {
+/* Divides the awake primaries into the sides that have no path between them. */
+static struct sides sides_of(const struct state *self, struct node_set primaries) {
     return leaders_sides(&self->cuts, &self->voters.kinds, state_awake(self), primaries);
 }
 
@@ -280,7 +292,7 @@ bool state_leaders_conflict(const struct state *self, struct node_set leaders) {
     if (!self->has_many_leaders)
         return leaders_are_several(leaders);
 
-    const struct sides sides = state_sides(self, leaders);
+    const struct sides sides = sides_of(self, leaders);
     return leaders_are_several(leaders_of_sides(&sides, leaders));
 }
 
@@ -288,18 +300,17 @@ bool state_leads_with(const struct state *self, uint8_t one, uint8_t leader) {
     if (one == leader || !self->has_many_leaders || one == NODE_NONE || leader == NODE_NONE)
         return one == leader;
 
-    const struct sides sides = state_sides(self, state_claimants(self));
+    const struct sides sides = sides_of(self, state_claimants(self));
     return sides.first[one] != NODE_NONE && sides.first[one] == sides.first[leader];
 }
 
 /* Returns the primary that stands for all of them, or NODE_NONE. */
 static uint8_t first_primary(const struct state *self, int64_t now_us) {
-    const struct node_set all = state_leaders(self, now_us);
-    const struct node_set awake = set_and(all, state_awake(self));
+    const struct node_set awake = state_awake_leaders(self, now_us);
     const struct node_set connected = set_and(awake, state_connected(self));
     if (!set_is_empty(connected))
         return set_first(connected);
-    return set_first(set_is_empty(awake) ? all : awake);
+    return set_first(set_is_empty(awake) ? state_leaders(self, now_us) : awake);
 }
 
 uint8_t state_leader(const struct state *self, int64_t now_us) {
