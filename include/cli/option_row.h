@@ -44,8 +44,6 @@ struct option_row {
     const char *program_preset; /* instead, where the nodes are programs; or NULL */
 };
 
-#define RANGE_MARK "{range}" /* in `help`, this stands for "MIN to MAX" */
-
 #define WORD_LIST(...) ((const char *const[]){ __VA_ARGS__, NULL })
 
 /* From a hundredth of real time to ten times it: the range of the dashboard's speeds. */
@@ -56,9 +54,6 @@ enum { JOBS_MAX = 256 };
 
 /* Rows that several commands have. */
 /* clang-format off */
-#define FORMAT_OPTION(first, ...) \
-    { "format", "FORMAT", NULL, TAKES_WORD, .words = WORD_LIST(first, __VA_ARGS__), \
-      .preset = first }
 #define FORCE_OPTION \
     { "force", "", .help = "overwrite existing files of any kind" }
 #define QUIET_OPTION \
@@ -75,26 +70,15 @@ enum { JOBS_MAX = 256 };
     { "speed", "X", \
       "speed of the cluster's clock, " TEXT_OF(SPEED_MIN) " to " TEXT_OF(SPEED_MAX), \
       .type = TAKES_SPEED }
-#define TRACE_OPTION \
-    { "trace", "FILE", \
-      .help = "write all events; - is stdout, % becomes the run's name" }
 #define REPORT_OPTION \
     { "report", "FILE", \
       .help = "write a report with a timeline: FILE.html or FILE.md" }
-#define TELL_OPTION \
-    { "tell", "MESSAGE", "JSON that programs may get at any time (repeatable)", \
-      .type = TAKES_TEXTS }
-#define YES_OR_NO_SETTING(name, help) \
-    { name, "yes|no", help, TAKES_WORD, .is_setting = true, .words = WORD_LIST("yes", "no") }
-#define SHRINK_SETTING YES_OR_NO_SETTING("shrink", "with no, a failure is told as it was found")
 /* clang-format on */
+
 /* Returns "all", then the name of each property, and then NULL. */
 const char *property_word(int i);
 
-/* Tables that several commands have. */
-extern const struct option_row screen_options[]; /* size, colours, characters */
-
-/* The settings of a run (scenario.h) are options, too.  A command names the ones that it takes. */
+/* The settings of a run (setting.h) are options, too.  A command names the ones that it takes. */
 #define ALL_SETTINGS (~(SETTING_BIT(NAME) | SETTING_BIT(PROGRAM)))
 
 enum { OPTION_WORDS_MAX = 64 }; /* TAKES_WORDS has a bit for each */

@@ -5,11 +5,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "core/base/error.h"
 #include "core/base/range.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
-#include "report/files.h"
+#include "report/command_line.h"
 #include "runtime/io/output.h"
 #include "tui/tui_options.h"
 
@@ -59,45 +58,20 @@ bool options_has(const struct options *self, const char *name);
 /* Returns the value as it was typed, or NULL if the option was not given. */
 const char *options_text(const struct options *self, const char *name);
 
-/* The value of an option, or `otherwise` if it was not given.  Use the function that fits the
- * option's type: see struct option_value. */
+/* These return the value, or `otherwise` if the option was not given.  Each must fit the option's
+ * type.  For the other types, and for the preset of a row, there is options_value(). */
 uint64_t options_number(const struct options *self, const char *name, uint64_t otherwise);
-/* The value of an option of the form A..B, or `otherwise` if it was not given. */
-struct number_range options_range(const struct options *self, const char *name,
-                                  struct number_range otherwise);
-/* The value of an option of the form I/N, or `otherwise` if it was not given. */
-struct shard_number options_part(const struct options *self, const char *name,
-                                 struct shard_number otherwise);
-/* The value of an option of the form WxH, or `otherwise` if it was not given. */
-struct option_size options_size(const struct options *self, const char *name,
-                                struct option_size otherwise);
-/* The value of a duration in microseconds, or `otherwise` if it was not given. */
 int64_t options_us(const struct options *self, const char *name, int64_t otherwise);
-/* The value of a speed, where 1000 is real time, or `otherwise` if it was not given. */
-uint64_t options_speed_permille(const struct options *self, const char *name, uint64_t otherwise);
-/* The index of the given word among the option's words, or `otherwise` if it was not given. */
-uint64_t options_word_index(const struct options *self, const char *name, uint64_t otherwise);
-/* One bit for each word that a repeatable option was given, or `otherwise` if there was none. */
 uint64_t options_word_bits(const struct options *self, const char *name, uint64_t otherwise);
 
 /* Makes the built-in scenario that demonstrates these nodes the only operand. */
 void options_choose_demo(struct options *self);
 /* Was the option given with this value? */
 bool options_is(const struct options *self, const char *name, const char *value);
-/* Was --format json given? */
-bool options_json(const struct options *self);
-/* The number of threads: --jobs, or one per core, but at most `max`. */
-int options_jobs(const struct options *self, int max);
 
 /* ==== What the lower layers are told.  The results borrow from the command line. */
 
 /* From --force, the operands, --keys and --trace. */
 struct overwrite_policy options_overwrite_policy(const struct options *self);
-/* From --report, --force and --quiet, and the line itself. */
-struct report_request options_report(const struct options *self);
 /* From the operands and options of a command that draws the dashboard. */
 struct tui_options options_tui(const struct options *self);
-
-/* Checks that each --tell is one line with a JSON object that has a "type".  ERR_USAGE: one is not,
- * or the nodes are no programs. */
-enum err options_check_tells(const struct options *self, struct err_info *info);

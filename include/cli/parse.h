@@ -8,5 +8,6 @@
  * ERR_USAGE, with a message in *info, if the line is not valid.  With --help or --version the rest
  * need not be complete. */
 enum err options_parse(struct options *self, int argc, char **argv, struct err_info *info);
-/* The value of an option: as it was given, or else the `preset` of its row, which it must have. */
+
+/* The value of an option: as it was given, or else the `preset` of its row, or else zeroes. */
 struct option_value options_value(const struct options *self, const char *name);

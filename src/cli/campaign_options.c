@@ -8,19 +8,18 @@
 #include "campaign/results.h"
 #include "campaign/run.h"
 #include "cli/options.h"
+#include "cli/parse.h"
 #include "cli/subcommands.h"
 #include "core/base/range.h"
 #include "core/base/text.h"
-#include "core/scenario/setting.h"
-#include "runtime/session/setup.h"
-
-enum { SERIES_SEEDS_MAX = 10000 };
+#include "report/files.h"
 
 /* A run of hours must not fill TMPDIR with a trace that nobody has asked for. */
 enum { SCRATCH_BYTES_MAX = 256 << 20 };
 
 static struct shard_number shard_of(const struct options *options) {
-    return options_part(options, "shard", (struct shard_number){ 1, 1 });
+    return options_has(options, "shard") ? options_value(options, "shard").part
+                                         : (struct shard_number){ 1, 1 };
 }
 
 struct campaign_limits options_limits(const struct options *options) {
@@ -44,15 +43,45 @@ static enum audience audience_of(const struct options *options) {
     return options_has(options, "quiet") ? FOR_QUIET : FOR_TERMINAL;
 }
 
+/* Is this option a --report whose file no earlier one has named? */
+static bool is_new_report(const struct options *options, int index) {
+    const struct option_given *given = &options->given[index];
+    if (!text_equal(given->name, "report"))
+        return false;
+
+    for (const struct option_given *earlier = options->given; earlier < given; earlier++) {
+        if (text_equal(earlier->name, "report") && text_equal(earlier->text, given->text))
+            return false;
+    }
+
+    return true;
+}
+
+static struct report_request report_of(const struct options *options) {
+    struct report_request request = {
+        .overwrite = options_overwrite_policy(options),
+        .is_quiet = options_has(options, "quiet"),
+        .line = { options->command, options->given, options->given_count, options->operands,
+                  options->operand_count, options->program },
+    };
+
+    for (int i = 0; i < options->given_count; i++) {
+        if (is_new_report(options, i))
+            request.paths[request.path_count++] = options->given[i].text;
+    }
+
+    return request;
+}
+
 struct reporter_request options_reporter(const struct options *options) {
     const char *trace = options_text(options, "trace");
 
     return (struct reporter_request){
         .out = trace != NULL && text_equal(trace, "-") ? stderr : stdout,
-        .format = (enum results_format)options_word_index(options, "format", RESULTS_TEXT),
+        .format = (enum results_format)options_value(options, "format").word_index,
         .audience = audience_of(options),
         .shard = shard_of(options),
-        .report = options_report(options),
+        .report = report_of(options),
         .keep = options_text(options, "keep"),
         .trace = trace,
     };
@@ -61,25 +90,8 @@ struct reporter_request options_reporter(const struct options *options) {
 struct run_spec options_run_spec(const struct options *options) {
     return (struct run_spec){
         .required = options_word_bits(options, "require", 0),
-        .speed_permille = (uint32_t)options_speed_permille(options, "speed", 0),
+        .speed_permille = (uint32_t)options_value(options, "speed").speed_permille,
         .overwrite = options_overwrite_policy(options),
         .wants_account = true,
     };
-}
-
-uint64_t options_seed_count(const struct options *options) {
-    const struct number_range seeds =
-        options_range(options, "seeds", (struct number_range){ 0, 0 });
-
-    return seeds.last - seeds.first + 1;
-}
-
-int options_check_seeds(const struct options *options) {
-    if (options_has(options, "seeds") && settings_have(&options->settings, SETTING_SEED))
-        return setup_refuse("%s: --seed and --seeds: give one of them", options->command);
-    if (options_seed_count(options) > SERIES_SEEDS_MAX)
-        return setup_refuse("%s: --seeds: `%.60s`; at most %d seeds", options->command,
-                            options_text(options, "seeds"), SERIES_SEEDS_MAX);
-
-    return EXIT_HOLDS;
 }

@@ -2,8 +2,6 @@
  * borrows from the command line. */
 #pragma once
 
-#include <stdint.h>
-
 #include "campaign/campaign.h"
 #include "campaign/reporter.h"
 #include "campaign/run.h"
@@ -11,7 +9,9 @@
 #include "cli/options.h"
 
 /* clang-format off */
-#define RESULTS_FORMAT_OPTION FORMAT_OPTION("text", "json", "junit", "tap")
+#define RESULTS_FORMAT_OPTION \
+    { "format", "FORMAT", NULL, TAKES_WORD, .words = WORD_LIST("text", "json", "junit", "tap"), \
+      .preset = "text" }
 #define SHARD_OPTION \
     { "shard", "I/N", "play the I-th of N parts; `explain` adds their JSON up", \
       .type = TAKES_PART }
@@ -29,10 +29,3 @@ struct reporter_request options_reporter(const struct options *options);
 
 /* From --require, --speed and --force.  It has no header yet. */
 struct run_spec options_run_spec(const struct options *options);
-
-/* Checks the --seeds of scenarios.  Returns EXIT_HOLDS, or EXIT_USAGE after saying what is wrong.
- */
-int options_check_seeds(const struct options *options);
-
-/* Returns how many they are; 1 without the option. */
-uint64_t options_seed_count(const struct options *options);

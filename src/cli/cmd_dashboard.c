@@ -6,6 +6,7 @@
 #include "cli/options.h"
 #include "cli/subcommands.h"
 #include "tui/reference.h"
+#include "tui/themes.h"
 #include "tui/tui_main.h"
 #include "core/base/macros.h"
 #include "core/base/text.h"
@@ -39,6 +40,19 @@ static const struct option_row shared_options[] = {
     { "progress", "FILE",
       "where finished lessons are noted (default ~/.local/state/ringleader/done)",
       .is_setting = true },
+    { 0 },
+};
+
+#define SIZE_TEXT(columns, rows) TEXT_OF(columns) "x" TEXT_OF(rows)
+
+static const struct option_row screen_options[] = {
+    { "size", "WxH",
+      "columns and rows, to " SIZE_TEXT(SCREEN_COLS_MAX, SCREEN_ROWS_MAX) " (default " SIZE_TEXT(
+          SCREEN_COLS, SCREEN_ROWS) ", or the terminal's)",
+      .type = TAKES_SIZE },
+    { "no-color", "", .help = "use no colours (as with NO_COLOR)" },
+    { "ascii", "", .help = "draw with ASCII only" },
+    { "theme", "NAME", NULL, TAKES_WORD, .words = theme_names, .preset = "dark" },
     { 0 },
 };
 

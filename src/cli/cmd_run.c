@@ -24,6 +24,7 @@
 #include "core/base/reader.h"
 
 enum { ROW_NAME_BYTES = 160 }; /* which leaves room for a number, a seed and a repeat */
+enum { SERIES_SEEDS_MAX = 10000 };
 
 static const struct option_row run_options[] = {
     { "time", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
@@ -39,7 +40,7 @@ static const struct option_row run_options[] = {
     JUDGE_OPTION,
     RESULTS_FORMAT_OPTION,
     REPORT_OPTION,
-    TRACE_OPTION,
+    { "trace", "FILE", .help = "write all events; - is stdout, % becomes the run's name" },
     KEEP_RUNS_OPTION,
     FORCE_OPTION,
     QUIET_OPTION,
@@ -54,6 +55,12 @@ static bool is_series(const struct options *options) {
 
 static int rows_per_scenario(const struct options *options) {
     return options->repeated_count > 0 ? options->repeated_count : 1;
+}
+
+/* It is 1 without --seeds. */
+static uint64_t count_seeds(const struct options *options) {
+    const struct number_range seeds = options_value(options, "seeds").range;
+    return seeds.last - seeds.first + 1;
 }
 
 /* ---- the rows ---- */
@@ -175,7 +182,7 @@ static int play_rows(const struct options *options, struct scenario_row rows[], 
         .rows = rows,
         .row_count = count,
         .configuration_count = options->repeated_count,
-        .seed_count = options_seed_count(options),
+        .seed_count = count_seeds(options),
         .is_series = is_series(options),
         .limits = options_limits(options),
         .output = options_reporter(options),
@@ -231,8 +238,13 @@ static int check_options(const struct options *options) {
     if (is_series(options) && options_is(options, "trace", "-"))
         return setup_refuse("--trace: with --seeds or --repeat it needs a file, which gets the "
                             "first run that fails");
+    if (options_has(options, "seeds") && settings_have(&options->settings, SETTING_SEED))
+        return setup_refuse("run: --seed and --seeds: give one of them");
+    if (count_seeds(options) > SERIES_SEEDS_MAX)
+        return setup_refuse("run: --seeds: `%.60s`; at most %d seeds",
+                            options_text(options, "seeds"), SERIES_SEEDS_MAX);
 
-    return options_check_seeds(options);
+    return EXIT_HOLDS;
 }
 
 /* No scenario is played if anything is wrong with any. */
@@ -265,6 +277,8 @@ static int run_main(const struct options *options) {
 const struct subcommand cmd_run = {
     .name = "run",
     .operands = "SCENARIO...",
+    .needs = "a scenario: a file, or one of `ringleader list scenarios`",
+    .example = "leader-dies",
     .summary = "play scenarios headless and check them; - is stdin",
     .options = { run_options },
     .settings = ALL_SETTINGS,

@@ -1,7 +1,6 @@
-/* Completes the help of options and settings with their ranges and defaults. */
+/* Completes the help of options and settings with their defaults. */
 #include "cli/option_help.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #include "cli/option_row.h"
@@ -116,24 +115,12 @@ static void add_setting_default(const struct subcommand *command, enum setting s
 
 /* ---- options ---- */
 
-/* Adds the row's help, with its bounds in place of RANGE_MARK. */
-static void add_with_range(const struct option_row *row, struct text *out) {
-    const char *mark = strstr(row->help, RANGE_MARK);
-    if (mark == NULL) {
-        text_add(out, row->help);
-        return;
-    }
-
-    text_add_n(out, row->help, (size_t)(mark - row->help));
-    text_addf(out, "%" PRIu64 " to %" PRIu64 "%s", row->min, row->max, mark + strlen(RANGE_MARK));
-}
-
 void option_help_add(const struct subcommand *command, const struct option_row *row,
                      struct text *out) {
     if (row->help == NULL)
         option_row_join_words(row, out);
     else
-        add_with_range(row, out);
+        text_add(out, row->help);
 
     if (row->type == TAKES_SETTING)
         add_setting_default(command, (enum setting)row->min, out);

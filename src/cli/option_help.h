@@ -1,5 +1,5 @@
-/* What help says about an option or a setting.  Its default and its range are printed from the
- * values that the code uses, for --help, the man page, completions and errors alike. */
+/* What help says about an option or a setting.  Its default is printed from the value that the
+ * code uses, for --help, the man page, completions and errors alike. */
 #pragma once
 
 #include "cli/option_row.h"
@@ -9,8 +9,7 @@
 enum { OPTION_HELP_BYTES = 500 };
 
 /* Adds the help of a row, or its words if it has none, and its default.  The default of a setting
- * is the one in `command`; with NULL it is the usual one, and
- * then those of commands that differ.
+ * is the one in `command`; with NULL it is the usual one, and then those of commands that differ.
  */
 void option_help_add(const struct subcommand *command, const struct option_row *row,
                      struct text *out);

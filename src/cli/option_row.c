@@ -1,31 +1,15 @@
-/* The tables of options that several commands share, and the fixed words that an option accepts. */
+/* The fixed words that an option accepts. */
 #include "cli/option_row.h"
 
-#include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/scenario/setting.h"
 #include "core/trace/property.h"
-#include "tui/themes.h"
-#include "tui/tui_options.h"
 
 const char *property_word(int i) {
     if (i == 0)
         return "all";
     return i <= (int)properties_in_use() ? property_name((enum property)(i - 1)) : NULL;
 }
-
-#define SIZE_TEXT(columns, rows) TEXT_OF(columns) "x" TEXT_OF(rows)
-
-const struct option_row screen_options[] = {
-    { "size", "WxH",
-      "columns and rows, to " SIZE_TEXT(SCREEN_COLS_MAX, SCREEN_ROWS_MAX) " (default " SIZE_TEXT(
-          SCREEN_COLS, SCREEN_ROWS) ", or the terminal's)",
-      .type = TAKES_SIZE },
-    { "no-color", "", .help = "use no colours (as with NO_COLOR)" },
-    { "ascii", "", .help = "draw with ASCII only" },
-    { "theme", "NAME", NULL, TAKES_WORD, .words = theme_names, .preset = "dark" },
-    { 0 },
-};
 
 const char *option_row_prefix(const struct option_row *row) {
     return row->is_setting ? "--set " : "--";

@@ -184,7 +184,8 @@ struct option_value options_value(const struct options *self, const char *name) 
     }
 
     const struct option_row *row = subcommand_row(subcommand_find(self->command), name);
-    REQUIRE(row != NULL && row->preset != NULL);
+    if (row == NULL || row->preset == NULL)
+        return (struct option_value){ 0 };
 
     const bool is_other = row->program_preset != NULL && settings_have_command(&self->settings);
     struct option_value value = { .name = row->name,
@@ -683,24 +684,6 @@ static enum err check_program(const struct options *self, struct err_info *info)
 
 /* ---- the line -------------------------------------------------------------------------------- */
 
-/* Returns ERR_USAGE with a message that says which operand a command needs, with an example. */
-static enum err refuse_missing_operand(const struct subcommand *command, struct err_info *info) {
-    const char *syntax = command->operands, *what = syntax, *example = "--help";
-    if (command->needs != NULL) {
-        what = command->needs;
-        example = command->example;
-    } else if (text_starts(syntax, "SCENARIO")) {
-        what = "a scenario: a file, or one of `ringleader list scenarios`";
-        example = "leader-dies";
-    } else if (text_starts(syntax, "FILE")) {
-        what = "the name of a file";
-        example = "node.py";
-    }
-
-    return err_describe(info, ERR_USAGE, "`%s` needs %s.\n            Example: ringleader %s %s",
-                        command->name, what, command->name, example);
-}
-
 /* Returns ERR_USAGE unless the number of operands fits the command's syntax, in which "..."
  * allows many and "[" allows none.  A command that reads a trace or logs and has no operand gets
  * "-" if there is input on stdin. */
@@ -726,7 +709,9 @@ static enum err check_operands(struct options *self, const struct subcommand *co
     if (self->operand_count > 0 || most == 0 || syntax[0] == '[')
         return ERR_NONE;
 
-    return refuse_missing_operand(command, info);
+    return err_describe(info, ERR_USAGE, "`%s` needs %s.\n            Example: ringleader %s %s",
+                        command->name, command->needs != NULL ? command->needs : syntax,
+                        command->name, command->example != NULL ? command->example : "--help");
 }
 
 /* Removes each --headless before any `--` from the words, and returns whether there was one. */

@@ -29,12 +29,8 @@ static void on_require_failed(const char *text) {
         "\nringleader " VERSION ": this is a bug; please report this and the line above together "
         "with the command line and the seed of the run (first line of its output or trace)\n";
     tui_restore_terminal();
-    /* There is no remedy for a failed write(); the tests only use its result, as compilers
-     * demand. */
-    if (write(STDERR_FILENO, text, strlen(text)) < 0)
-        return;
-    if (write(STDERR_FILENO, advice, sizeof advice - 1) < 0)
-        return;
+    (void)!write(STDERR_FILENO, text, strlen(text));
+    (void)!write(STDERR_FILENO, advice, sizeof advice - 1);
 }
 
 bool start_process(void) {

@@ -70,7 +70,7 @@ static enum err explain_line(const struct options *options, struct err_info *inf
 static enum err print_account(const struct analysis *analysis, const struct options *options) {
     const enum account_extent extent =
         options_has(options, "verbose") ? ACCOUNT_ALL : ACCOUNT_BRIEF;
-    if (options_json(options)) {
+    if (options_is(options, "format", "json")) {
         account_json_write(stdout, analysis, extent);
         return ERR_NONE;
     }
@@ -127,8 +127,8 @@ static enum err tell_unread(const struct explain_input *input, const struct opti
         return ERR_TRACE;
 
     const enum unread_form as_text = options_has(options, "verbose") ? UNREAD_ALL : UNREAD_FEW;
-    const enum err err =
-        unread_write(input->reader, options_json(options) ? UNREAD_JSON : as_text, stdout, info);
+    const enum unread_form form = options_is(options, "format", "json") ? UNREAD_JSON : as_text;
+    const enum err err = unread_write(input->reader, form, stdout, info);
     (void)fflush(stdout);
     return err;
 }

@@ -119,6 +119,8 @@ static int new_main(const struct options *options) {
 const struct subcommand cmd_new = {
     .name = "new",
     .operands = "FILE",
+    .needs = "the name of a file",
+    .example = "node.py",
     .summary = "write a node program or a scenario to start from",
     .takes_program = true,
     .main = new_main,

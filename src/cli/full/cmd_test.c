@@ -15,9 +15,11 @@
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/range.h"
+#include "core/base/reader.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/setting.h"
+#include "core/trace/command.h"
 #include "runtime/io/output.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"
@@ -35,19 +37,21 @@ static const struct option_row test_options[] = {
       TAKES_DURATION, .min = 1 },
     { "only", "SEARCH", "only these searches: scenarios, random, model", TAKES_WORDS,
       .words = WORD_LIST("scenarios", "random", "model") },
-    { "nodes", "N|A..B", RANGE_MARK " nodes, or a range to draw from", TAKES_RANGE, 'n',
+    { "nodes", "N|A..B", "2 to 10 nodes, or a range to draw from", TAKES_RANGE, 'n',
       .preset = "2..10", .min = NODES_MIN, .max = NODES_MAX },
     { "seed", "S", "play the random faults of this one seed", TAKES_NUMBER, .max = UINT64_MAX - 1 },
     { "seeds", "A..B", "play those of all these seeds, however long it takes", TAKES_RANGE,
       .max = UINT64_MAX - 1 },
-    TELL_OPTION,
+    { "tell", "MESSAGE", "JSON that programs may get at any time (repeatable)",
+      .type = TAKES_TEXTS },
     { "lasting", "no|yes|only",
       "give programs cuts and crashes that are never repaired (default: with --recover)",
       TAKES_WORD, .words = WORD_LIST("no", "yes", "only"), .is_setting = true },
     { "fault-time", "DUR",
       "how long the faults of a simulated run go on (default: a few failovers)", TAKES_DURATION,
       .min = 1, .is_setting = true },
-    SHRINK_SETTING,
+    { "shrink", "yes|no", "with no, a failure is told as it was found", TAKES_WORD,
+      .words = WORD_LIST("yes", "no"), .is_setting = true },
     CLUSTER_JOBS_OPTION,
     SHARD_OPTION,
     JUDGE_OPTION,
@@ -79,9 +83,22 @@ static struct number_range read_nodes(const struct options *options) {
 }
 
 static struct number_range read_seeds(const struct options *options) {
-    const struct number_range seed = { options_number(options, "seed", 1),
-                                       options_number(options, "seed", UINT64_MAX - 1) };
-    return options_range(options, "seeds", seed);
+    if (options_has(options, "seeds"))
+        return options_value(options, "seeds").range;
+
+    return (struct number_range){ options_number(options, "seed", 1),
+                                  options_number(options, "seed", UINT64_MAX - 1) };
+}
+
+static unsigned read_lasting(const struct options *options) {
+    const struct settings *settings = &options->settings;
+    if (options_has(options, "lasting"))
+        return (unsigned)options_value(options, "lasting").word_index;
+
+    const bool tries = settings_have_command(settings) &&
+                       settings_have(settings, SETTING_RECOVER) &&
+                       !options_has(options, "fault-time");
+    return tries ? LASTING_YES : LASTING_NO;
 }
 
 /* What ends by itself has no limit. */
@@ -98,13 +115,8 @@ static int64_t default_time_us(const struct options *options, const struct test_
 }
 
 static struct test_request read_request(const struct options *options) {
-    const struct settings *settings = &options->settings;
-    const bool tries_lasting = settings_have_command(settings) &&
-                               settings_have(settings, SETTING_RECOVER) &&
-                               !options_has(options, "fault-time");
-
     struct test_request request = {
-        .settings = settings,
+        .settings = &options->settings,
         .spec = options_run_spec(options),
         .limits = options_limits(options),
         .searches = (unsigned)options_word_bits(
@@ -117,8 +129,7 @@ static struct test_request read_request(const struct options *options) {
         .tell_count = options->repeated_count,
         .shrinks = !options_is(options, "shrink", "no"),
         .faults_us = options_us(options, "fault-time", 0),
-        .lasting = (unsigned)options_word_index(options, "lasting",
-                                                tries_lasting ? LASTING_YES : LASTING_NO),
+        .lasting = read_lasting(options),
     };
 
     request.time_us = options_us(options, "time", default_time_us(options, &request));
@@ -138,6 +149,26 @@ static int check_trace(const struct options *options) {
     if (err == ERR_NONE)
         err = output_try(path, &info);
     return exit_code_report(err, &info);
+}
+
+/* Each must be one line with a JSON object that has a "type". */
+static int check_tells(const struct test_request *request) {
+    if (request->tell_count > 0 && !settings_have_command(request->settings))
+        return setup_refuse("--tell needs a program for the nodes: ringleader ... -- PROGRAM");
+
+    for (int i = 0; i < request->tell_count; i++) {
+        const char *text = request->tells[i];
+        struct reader reader;
+        char body[NOTE_BYTES];
+        if (strchr(text, '\n') != NULL)
+            return setup_refuse("--tell: the message has to be on one line");
+
+        reader_init(&reader, text, strlen(text), NODES_MAX);
+        if (!reader_object(&reader, body, sizeof body) && !reader_fail(&reader))
+            return setup_refuse("--tell: %s", reader.error.message);
+    }
+
+    return EXIT_HOLDS;
 }
 
 static int prepare_clusters(const struct options *options, struct test_request *request) {
@@ -176,10 +207,9 @@ static int prepare_simulation(const struct options *options, struct test_request
     if (request->lasting != LASTING_NO && request->faults_us > 0)
         return setup_refuse("test: `fault-time` ends all faults, so it cannot go with `lasting`");
 
-    struct err_info info = { "" };
-    const enum err err = options_check_tells(options, &info);
-    if (err != ERR_NONE)
-        return exit_code_report(err, &info);
+    const int refusal = check_tells(request);
+    if (refusal != EXIT_HOLDS)
+        return refusal;
 
     /* The inequalities between the timers depend on the number of nodes. */
     settings.given |= SETTING_BIT(NODES) | SETTING_BIT(ENGINE);

@@ -1,6 +1,9 @@
 /* A setting that the model of these nodes lacks is refused, and never ignored. */
 #include "cli/full/model_options.h"
 
+#include <sched.h>
+#include <unistd.h>
+
 #include "bench/explore/config.h"
 #include "bench/explore/search.h"
 #include "bench/test/search_model.h"
@@ -65,12 +68,24 @@ static const char *find_given(const struct options *options, const char *const *
     return *name;
 }
 
+/* Returns --jobs, or else one for each core, but at most SEARCH_JOBS_MAX. */
+static int read_jobs(const struct options *options) {
+    long cores = sysconf(_SC_NPROCESSORS_ONLN);
+#ifdef CPU_COUNT
+    cpu_set_t allowed; /* Slurm, cpusets and taskset may give us only a part of the machine */
+    if (sched_getaffinity(0, sizeof allowed, &allowed) == 0)
+        cores = CPU_COUNT(&allowed);
+#endif
+    const uint64_t jobs = options_number(options, "jobs", cores < 1 ? 1 : (uint64_t)cores);
+    return jobs > SEARCH_JOBS_MAX ? SEARCH_JOBS_MAX : (int)jobs;
+}
+
 static struct search_limits read_limits(const struct options *options) {
     const uint64_t all_bytes = options_value(options, "memory").bytes;
     const uint64_t bytes = all_bytes > BASE_BYTES ? all_bytes - BASE_BYTES : 0;
 
     return (struct search_limits){
-        .jobs = options_jobs(options, SEARCH_JOBS_MAX),
+        .jobs = read_jobs(options),
         .states_max = options_number(options, "states", STATES_MAX),
         .memory_max = bytes < SIZE_MAX / 4 ? (size_t)bytes : SIZE_MAX / 4,
     };

@@ -85,13 +85,13 @@ static void number(const char *line, struct text *out) {
     assert_true(options_has(&options, name));
 
     if (text_equal(name, "size")) {
-        const struct option_size size = options_size(&options, name, (struct option_size){ 0 });
+        const struct option_size size = options_value(&options, name).size;
         text_addf(out, "%" PRIu64 " %" PRIu64, size.columns, size.rows);
     } else if (text_equal(name, "seeds")) {
-        const struct number_range range = options_range(&options, name, (struct number_range){ 0 });
+        const struct number_range range = options_value(&options, name).range;
         text_addf(out, "%" PRIu64 " %" PRIu64, range.first, range.last);
     } else if (text_equal(name, "shard")) {
-        const struct shard_number part = options_part(&options, name, (struct shard_number){ 0 });
+        const struct shard_number part = options_value(&options, name).part;
         text_addf(out, "%" PRIu64 " %" PRIu64, part.index, part.count);
     } else { /* every single value has 64 bits, and shares them with `number` */
         text_addf(out, "%" PRIu64, options_number(&options, name, 0xbad));
