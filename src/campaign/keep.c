@@ -28,7 +28,7 @@
 #include "report/run_record.h"
 #include "runtime/io/output.h"
 #include "runtime/io/print.h"
-#include "runtime/session/log_folder.h"
+#include "runtime/session/subject_session.h"
 #include "runtime/session/trace_source.h"
 
 enum { FILE_STEM_BYTES = NAME_MAX - sizeof ".jsonl" };

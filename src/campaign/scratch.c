@@ -15,8 +15,8 @@
 #include "core/base/text.h"
 #include "runtime/io/output.h"
 #include "runtime/session/engine.h"
-#include "runtime/session/log_folder.h"
 #include "runtime/session/programs.h"
+#include "runtime/session/subject_session.h"
 
 void scratch_reserve(struct scratch *self) {
     static unsigned count;

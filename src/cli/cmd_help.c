@@ -90,9 +90,11 @@ static int help_main(const struct options *options) {
         text_add(&word, options->operands[i]);
     }
 
+    const struct catalog *catalog = catalog_in_use();
     const char *of_catalog = NULL;
     struct err_info info;
-    const enum err err = catalog_help(word.data, &of_catalog, &info);
+    const enum err err =
+        catalog->help != NULL ? catalog->help(word.data, &of_catalog, &info) : ERR_NONE;
     if (err != ERR_NONE)
         return exit_code_report(err, &info);
 

@@ -481,11 +481,12 @@ static enum err take_options(struct options *self, const struct subcommand *comm
 /* Returns ERR_USAGE if one of our options stands behind the name of an entry of a catalog, which
  * would get it and refuse to start. */
 static enum err check_entry_options(char *const *words, int count, struct err_info *info) {
-    const struct catalog *catalog = catalog_with(words[0]);
+    if (catalog_find(words[0]) == NULL)
+        return ERR_NONE;
 
-    for (int i = 1; catalog != NULL && i < count; i++) {
+    for (int i = 1; i < count; i++) {
         const char *name = text_temp(" %.*s ", (int)strcspn(words[i], "="), words[i]);
-        if (strstr(catalog->reserved_options, name) != NULL)
+        if (strstr(catalog_in_use()->reserved_options, name) != NULL)
             return err_describe(info, ERR_USAGE,
                                 "%.60s is an option of ringleader; put it before `-- %.60s`",
                                 words[i], words[0]);

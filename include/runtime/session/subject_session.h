@@ -17,7 +17,6 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "runtime/session/catalog.h"
-#include "runtime/session/log_folder.h"
 #include "runtime/session/setup.h"
 #include "runtime/threads/cluster.h"
 
@@ -42,6 +41,12 @@ struct unfinished {
     int64_t asked_us;   /* when it was last given, or TIME_NEVER */
 };
 
+/* The folder in which the nodes keep their logs. */
+struct log_folder {
+    const char *path; /* borrowed; NULL: the logs are not kept */
+    bool force;       /* the logs of an earlier run may be removed */
+};
+
 struct subject_session {
     /* Do these settings ask for it?  NULL: `-- NAME` does, with the subject's name. */
     bool (*is_meant)(const struct settings *settings);
@@ -63,7 +68,7 @@ struct subject_session {
     /* Changes *out, which says that nothing is unfinished. */
     void (*find_unfinished)(const struct state *state, struct unfinished *out);
 
-    const struct catalog *catalog; /* what it has built in, to be chosen by name */
+    const struct catalog *catalog; /* what it has built in; only one subject may have any */
     /* Does log_folder_open() for a path; NULL if its nodes have no logs to keep. */
     enum err (*open_logs)(struct log_folder logs, const char *run, struct trace_header *header,
                           struct err_info *info);
@@ -80,3 +85,9 @@ const struct subject *subject_meant(const struct settings *settings);
 
 /* Returns ERR_USAGE, with the message that this subject cannot run in virtual time. */
 enum err subject_refuse_simulation(const struct subject *subject, struct err_info *info);
+
+/* Makes the folder, removes earlier logs, and puts its absolute path into the header.  ERR_USAGE:
+ * the subject has no logs, or there are some already that may not be removed.  Also ERR_WRITE.
+ *   run  its own subfolder, if the command has several runs; else NULL */
+enum err log_folder_open(struct log_folder logs, const char *run, struct trace_header *header,
+                         struct err_info *info);

@@ -1,4 +1,4 @@
-/* Looks up names in the catalogs of all subjects. */
+/* Looks up names in the catalog. */
 #include "runtime/session/catalog.h"
 
 #include <string.h>
@@ -6,77 +6,39 @@
 #include "core/base/text.h"
 #include "core/trace/subject.h"
 #include "runtime/io/builtin.h"
-#include "core/base/error.h"
 #include "runtime/session/subject_session.h"
 
-/* Returns NULL after the last. */
-static const struct catalog *nth_catalog(int nth) {
+const struct catalog *catalog_in_use(void) {
+    static const struct builtin no_rows[1];
+    static const struct catalog_alias no_aliases[1];
+    static const struct catalog empty = { no_rows, no_rows, no_aliases, .reserved_options = "" };
+
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
-        const struct catalog *catalog = subject_session_of(*each)->catalog;
-        if (catalog != NULL && nth-- == 0)
-            return catalog;
+        if (subject_session_of(*each)->catalog != NULL)
+            return subject_session_of(*each)->catalog;
     }
 
-    return NULL;
-}
-
-static const struct builtin *find_in(const struct catalog *catalog, const char *command) {
-    return builtin_row(catalog->entries, command, strcspn(command, " "));
+    return &empty;
 }
 
 const struct builtin *catalog_entry(int nth) {
-    const struct catalog *catalog;
-    for (int i = 0; (catalog = nth_catalog(i)) != NULL; i++) {
-        for (const struct builtin *entry = catalog->entries; entry->name != NULL; entry++) {
-            if (nth-- == 0)
-                return entry;
-        }
-    }
-
-    return NULL;
-}
-
-const struct catalog *catalog_with(const char *command) {
-    const struct catalog *catalog;
-    for (int i = 0; (catalog = nth_catalog(i)) != NULL; i++) {
-        if (find_in(catalog, command) != NULL)
-            return catalog;
-    }
-
-    return NULL;
+    const struct builtin *entry = catalog_in_use()->entries;
+    while (entry->name != NULL && nth-- > 0)
+        entry++;
+    return entry->name != NULL ? entry : NULL;
 }
 
 const struct builtin *catalog_find(const char *command) {
-    const struct catalog *catalog = catalog_with(command);
-    return catalog != NULL ? find_in(catalog, command) : NULL;
-}
-
-enum err catalog_help(const char *name, const char **out, struct err_info *info) {
-    enum err err = ERR_NONE;
-    for (int i = 0; err == ERR_NONE && nth_catalog(i) != NULL; i++)
-        err = nth_catalog(i)->help(name, out, info);
-    return err;
+    return builtin_row(catalog_in_use()->entries, command, strcspn(command, " "));
 }
 
 const struct builtin *catalog_scenario(const char *name) {
-    const struct catalog *catalog;
-    for (int i = 0; (catalog = nth_catalog(i)) != NULL; i++) {
-        const struct builtin *scenario = builtin_row(catalog->scenarios, name, strlen(name));
-        if (scenario != NULL)
-            return scenario;
-    }
-
-    return NULL;
+    return builtin_row(catalog_in_use()->scenarios, name, strlen(name));
 }
 
 const struct catalog_alias *catalog_find_alias(const char *word) {
-    const struct catalog *catalog;
-    for (int i = 0; (catalog = nth_catalog(i)) != NULL; i++) {
-        for (const struct catalog_alias *alias = catalog->aliases; alias->word != NULL; alias++) {
-            if (text_equal(alias->word, word))
-                return alias;
-        }
-    }
-
-    return NULL;
+    const struct catalog_alias *alias = catalog_in_use()->aliases;
+    while (alias->word != NULL && !text_equal(alias->word, word))
+        alias++;
+    return alias->word != NULL ? alias : NULL;
 }

@@ -27,10 +27,6 @@
 
 #define WAIT_MAX_NS INT64_C(100000000) /* the longest sleep before the caller gets an answer */
 
-static bool has_cluster(const struct engine *self) {
-    return self->cluster != NULL;
-}
-
 /* ---- the simulator ---------------------------------------------------------------------- */
 
 /* The simulator's sink: keeps an event until the caller takes it. */
@@ -178,7 +174,7 @@ enum err engine_open_trace(struct engine *self, const char *path, struct trace_h
 }
 
 void engine_close(struct engine *self) {
-    if (has_cluster(self))
+    if (self->cluster != NULL)
         cluster_close(self->cluster);
 
     if (self->sim != NULL && self->ring->kind->close != NULL)
@@ -215,7 +211,7 @@ enum engine_answer engine_next(struct engine *self, int64_t until_us, enum engin
                                struct event *out) {
     if (self->sim != NULL)
         return next_of_sim(self, until_us, wait, out);
-    if (has_cluster(self))
+    if (self->cluster != NULL)
         return next_of_cluster(self, until_us, wait, out);
     if (self->stopped)
         return ENGINE_END;
@@ -232,7 +228,7 @@ enum engine_answer engine_next(struct engine *self, int64_t until_us, enum engin
 int64_t engine_now_us(const struct engine *self) {
     if (self->sim != NULL)
         return self->ring->now_us;
-    if (has_cluster(self))
+    if (self->cluster != NULL)
         return cluster_now_us(self->cluster);
     return self->trace_source->t_us;
 }
@@ -240,7 +236,7 @@ int64_t engine_now_us(const struct engine *self) {
 void engine_submit(struct engine *self, const struct command *commands, int count) {
     if (self->stopped)
         return;
-    if (has_cluster(self))
+    if (self->cluster != NULL)
         cluster_submit(self->cluster, commands, count);
 
     /* They run at the time of the last event taken, not at the paced clock's, so that the run
@@ -250,7 +246,7 @@ void engine_submit(struct engine *self, const struct command *commands, int coun
 }
 
 void engine_pause(struct engine *self, bool paused) {
-    if (has_cluster(self))
+    if (self->cluster != NULL)
         cluster_pause(self->cluster, paused);
     if (self->paced)
         pacer_pause(&self->pacer, paused, sys_now_ns());
@@ -258,14 +254,14 @@ void engine_pause(struct engine *self, bool paused) {
 
 void engine_speed(struct engine *self, uint32_t permille, int64_t change_us, uint32_t then) {
     self->permille = permille;
-    if (has_cluster(self))
+    if (self->cluster != NULL)
         cluster_speed(self->cluster, permille, change_us, then);
     if (self->paced)
         pacer_speed(&self->pacer, permille, change_us, then, sys_now_ns());
 }
 
 void engine_run_for(struct engine *self, int64_t us) {
-    if (has_cluster(self))
+    if (self->cluster != NULL)
         cluster_run_for(self->cluster, us);
     if (self->paced)
         pacer_run_for(&self->pacer, us, sys_now_ns());
@@ -278,7 +274,7 @@ void engine_stop(struct engine *self, enum engine_ending ending) {
     self->stopped = true;
     if (self->sim != NULL && ending == ENGINE_FINISHED && !has_failed(self))
         sim_rest(self->sim, &self->sink);
-    if (!has_cluster(self))
+    if (self->cluster == NULL)
         return;
     if (ending == ENGINE_FINISHED)
         cluster_rest(self->cluster);
@@ -292,6 +288,6 @@ void engine_stderr(const struct engine *self, uint8_t node, struct text *last, s
 }
 
 bool engine_describe_delay(const struct engine *self, struct text *out) {
-    return has_cluster(self) && self->ring->kind->describe_delay != NULL &&
+    return self->cluster != NULL && self->ring->kind->describe_delay != NULL &&
            self->ring->kind->describe_delay(self->ring, out);
 }

@@ -20,11 +20,9 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/trace/header.h"
-#include "core/trace/subject.h"
 #include "runtime/io/builtin.h"
 #include "runtime/program/launcher.h"
 #include "runtime/session/catalog.h"
-#include "runtime/session/subject_session.h"
 
 struct launcher programs_launcher;
 
@@ -271,9 +269,6 @@ enum err programs_unpack(const struct builtin *file, const char *ending, struct 
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
     const char *named = header->programs.command;
     const char *wanted = text_equal(named, untrusted) ? trusted : named;
-
-    if (header->subject->runs_in_real_time)
-        return subject_refuse_simulation(header->subject, info);
 
     /* The command comes from a trace, and the user has given none in its place. */
     if (wanted[0] == '\0')

@@ -88,14 +88,13 @@ bool second_run_parse(struct settings *over, const char *words, struct statement
  * for another subject, or for another entry of a catalog.  Returns the second's subject. */
 static const struct subject *drop_not_inherited(const struct trace_header *first,
                                                 const struct settings *over, struct settings *all) {
-    const char *command = all->programs.command;
-    const struct builtin *entry = catalog_find(command);
+    const struct builtin *entry = catalog_find(all->programs.command);
 
     /* These go first, since they could decide on the subject. */
     if (settings_have(over, SETTING_PROGRAM) && !settings_have_command(over))
         all->given &= over->given | ~SETTINGS_OF_SUBJECTS;
     else if (entry != NULL && entry != catalog_find(first->programs.command))
-        all->given &= over->given | ~catalog_with(command)->not_inherited;
+        all->given &= over->given | ~catalog_in_use()->not_inherited;
 
     const struct subject *subject = subject_meant(all);
     all->given &= over->given | settings_taken_by(subject);

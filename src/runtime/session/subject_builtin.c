@@ -26,7 +26,7 @@ static enum err simulate(const struct trace_header *header, struct event_sink *s
     return ERR_NONE;
 }
 
-const struct subject_session builtin_session = {
+static const struct subject_session session = {
     .start = threads_open,
     .simulate = simulate,
 };
@@ -51,7 +51,7 @@ static const struct fault_form faults[] = {
     { 0 },
 };
 
-const struct subject_scenario builtin_scenario = {
+static const struct subject_scenario scenario = {
     .faults = faults,
     .features = {
         [FEATURE_BEFORE_WRITE] = { .is_supported = true },
@@ -70,5 +70,11 @@ const struct subject_scenario builtin_scenario = {
 
 const struct subject subject_builtin = {
     .name = "ring",
-    RUNS_BUILTIN_ELECTION,
+    .session = &session,
+    .scenario = &scenario,
+    .judge = &election_judge,
+    .exempt_properties = PROPERTY_BIT(N1),
+    .has_known_rules = true,
+    .has_known_quorum = true,
+    .has_vote_timeout = true,
 };

@@ -1,4 +1,4 @@
-/* Chooses the subject of a run. */
+/* Chooses the subject of a run, and refuses what it does not have. */
 #include "runtime/session/subject_session.h"
 
 #include <stddef.h>
@@ -6,6 +6,7 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "core/scenario/setting.h"
+#include "core/trace/header.h"
 #include "core/trace/subject.h"
 
 static bool is_meant(const struct subject *subject, const struct settings *settings) {
@@ -33,4 +34,16 @@ enum err subject_refuse_simulation(const struct subject *subject, struct err_inf
     return err_describe(info, ERR_USAGE,
                         "a real system runs only in real time: in the dashboard, `run`, "
                         "`survey` and `test`");
+}
+
+enum err log_folder_open(struct log_folder logs, const char *run, struct trace_header *header,
+                         struct err_info *info) {
+    const struct subject_session *subject = subject_session_of(header->subject);
+    if (logs.path == NULL)
+        return ERR_NONE;
+    if (subject->open_logs == NULL)
+        return err_describe(info, ERR_USAGE,
+                            "only real systems have logs (ringleader list systems)");
+
+    return subject->open_logs(logs, run, header, info);
 }

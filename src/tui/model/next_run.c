@@ -19,7 +19,6 @@
 #include "core/trace/subject.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/output.h"
-#include "runtime/session/log_folder.h"
 #include "runtime/session/second_run.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"

@@ -37,7 +37,7 @@ static void complete(struct run_draft *draft) {
 
 static enum err simulate(const struct trace_header *run, struct event_sink *sink, struct sim **out,
                          struct err_info *info) {
-    return builtin_session.simulate(run, sink, out, info);
+    return subject_builtin.session->simulate(run, sink, out, info);
 }
 
 static const struct setting_info toy_rows[] = {

@@ -18,7 +18,7 @@
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "runtime/io/output.h"
-#include "runtime/session/log_folder.h"
+#include "runtime/session/subject_session.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/setup.h"
 

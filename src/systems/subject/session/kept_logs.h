@@ -3,7 +3,7 @@
 
 #include "core/base/error.h"
 #include "core/trace/header.h"
-#include "runtime/session/log_folder.h"
+#include "runtime/session/subject_session.h"
 
 /* See log_folder_open(). */
 enum err kept_logs_open(struct log_folder logs, const char *run, struct trace_header *header,
