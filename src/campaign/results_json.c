@@ -1,6 +1,7 @@
 /* The same tables of fields serve for writing and for reading. */
 #include "campaign/results_json.h"
 
+#include <inttypes.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,6 +16,7 @@
 #include "core/judge/verdict.h"
 #include "core/trace/property.h"
 #include "core/trace/summary.h"
+#include "core/trace/summary_source.h"
 #include "runtime/io/print.h"
 #include "runtime/io/trace_or_logs.h"
 #include "runtime/io/version.h"
@@ -32,7 +34,7 @@ enum saved_type {
     SAVED_ENUM,     /* as one of `words` */
     SAVED_COUNT,    /* 64 bits, and not negative */
     SAVED_MEASURED, /* likewise, or SUMMARY_UNMEASURED as null */
-    SAVED_SEED,     /* uint64_t, as a string */
+    SAVED_SEED,     /* uint64_t, as a string, since it may be beyond NUMBER_MAX */
     SAVED_NODES,    /* struct node_set, as letters */
     SAVED_STRING,
     SAVED_LINES, /* a string, as a list of its lines */
@@ -91,7 +93,7 @@ static const struct saved_field entry_fields[] = {
     { 0 },
 };
 
-/* What writer_summary() writes. */
+/* What write_summary() writes. */
 static const struct saved_field summary_fields[] = {
     { "failover_us", SAVED_MEASURED, ALWAYS(summary, failover_us) },
     { "downtime_us", SAVED_MEASURED, ALWAYS(summary, downtime_us) },
@@ -178,7 +180,7 @@ static void write_field(struct writer *out, const struct saved_field *field, con
         writer_measured(out, field->key, *(const int64_t *)member);
         break;
     case SAVED_SEED:
-        writer_seed(out, field->key, *(const uint64_t *)member);
+        writer_put(out, field->key, short_format("%" PRIu64, *(const uint64_t *)member).data);
         break;
     case SAVED_NODES:
         writer_put(out, field->key, short_letters(*(const struct node_set *)member).data);
@@ -209,9 +211,40 @@ static void write_verbatim(struct writer *out, const char *json) {
     print_lines(out->out, json);
 }
 
+/* What else its source has measured follows in further members. */
+static void write_summary(struct writer *out, const struct summary *summary) {
+    writer_begin(out, "summary", '{');
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
+        writer_measured(out, summary_info[number].key, summary_value(summary, number));
+    if (summary->counts_writes)
+        writer_measured(out, "repeated_writes", summary->repeated_writes);
+    if (summary->jobs.applies) {
+        writer_measured(out, "repeated_jobs", summary->jobs.repeated);
+        writer_measured(out, "skipped_jobs", summary->jobs.skipped);
+    }
+
+    if (summary->app.is_measured)
+        writer_measured(out, SUMMARY_APP_KEY, summary->app.downtime_us);
+    if (summary->app.goes_on)
+        writer_bool(out, "app_downtime_goes_on", true);
+    if (summary->goes_on[SUMMARY_DOWNTIME])
+        writer_bool(out, "downtime_goes_on", true);
+    if (summary->goes_on[SUMMARY_SPLIT_BRAIN])
+        writer_bool(out, "split_brain_goes_on", true);
+
+    if (summary->knows_machine)
+        writer_bool(out, "machine_busy", summary->machine_busy);
+    else
+        writer_literal(out, "machine_busy", "null");
+    writer_end(out);
+
+    if (summary->source != NULL && summary->source->write_json != NULL)
+        summary->source->write_json(out, summary);
+}
+
 static void write_store(struct writer *out, const struct summary *store) {
     writer_begin(out, "store", '{');
-    writer_summary(out, "summary", store);
+    write_summary(out, store);
     writer_begin(out, "told", '{');
     write_fields(out, told_summary_fields, store);
     writer_end(out);
@@ -227,7 +260,7 @@ static void write_entry(struct writer *out, const struct results_kind *kind,
 
     writer_begin(out, NULL, '{');
     write_fields(out, entry_fields, entry);
-    writer_summary(out, "summary", &entry->summary);
+    write_summary(out, &entry->summary);
     if (entry->has_store)
         write_store(out, &entry->store);
     for (int i = 0; i < ENTRY_FIGURES_MAX && kind->figure[i] != NULL; i++)

@@ -299,6 +299,21 @@ static void write_counts(const struct trace_verdict *counts, struct writer *out)
     writer_put(out, "events", counts->events);
 }
 
+static void write_unjudged(const struct unjudged *unjudged, struct writer *out) {
+    writer_begin(out, "not_checked", '[');
+
+    for (enum property property = 0; property < PROPERTY_COUNT; property++) {
+        if (unjudged->why[property] == UNJUDGED_NOT)
+            continue;
+        writer_begin(out, NULL, '{');
+        writer_put(out, "property", property_name(property));
+        writer_put(out, "why", unjudged_words(unjudged, unjudged->why[property]));
+        writer_end(out);
+    }
+
+    writer_end(out);
+}
+
 static void write_failures(const struct campaign_run *run, struct writer *out) {
     const struct told_story *story = &run->result.account.story;
 
@@ -337,7 +352,7 @@ static void write_facts(const void *context, struct writer *out) {
 
     if (report->write_result != NULL && run->spec.wants_account)
         report->write_result(&ended, out);
-    writer_unjudged(out, "not_checked", &result->verdict.unjudged);
+    write_unjudged(&result->verdict.unjudged, out);
     if (result->account.hint[0] != '\0')
         writer_put(out, "hint", result->account.hint);
     if (result->account.idle_faults[0] != '\0')

@@ -12,6 +12,7 @@
 #include "core/election/config.h"
 #include "core/election/elect.h"
 #include "core/election/quorum.h"
+#include "core/election/rules.h"
 #include "core/election/timers.h"
 #include "core/tell/event_words.h"
 #include "core/tell/subject_tell.h"
@@ -63,7 +64,12 @@ static void narrate_election_header(FILE *out, const struct trace_header *header
           short_time(timers->heartbeat_us).data, short_time(timers->lease_us).data,
           short_time(timers->vote_timeout_us).data, short_time(timers->pre_vote_interval_us).data,
           short_time(timers->hop_us).data, short_time(timers->hop_timeout_us).data);
-    print_broken_rules(out, elect->broken);
+
+    for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
+        if (rule_broken(elect->broken, rule))
+            print(out, "broken on purpose: %s (%s)\n", rule_table[rule].name,
+                  rule_table[rule].change);
+    }
 }
 
 static void narrate_header(FILE *out, const struct trace_header *header) {

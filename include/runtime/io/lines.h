@@ -7,7 +7,6 @@
 #include <sys/types.h>
 
 #include "core/base/error.h"
-#include "core/base/text.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/waiting.h"
 
@@ -37,10 +36,6 @@ void lines_close(struct lines *self);
 /* Puts FILE:LINE:COLUMN: before the message, which may be info->text itself.  ERR_TRACE. */
 enum err lines_refuse(const struct lines *self, int column, const char *message,
                       struct err_info *info);
-
-/* What to call input `number` (from 1) in messages: its path, "stdin" for -, or "pipe2" for
- * /dev/fd/63.  Only that last name is written to *out. */
-const char *lines_input_name(const char *path, int number, struct text *out);
 
 /* Begins a wait for input from this path, or stdin for "-", unless that is a plain file. */
 struct wait_handle lines_begin_waiting(const char *path);

@@ -7,7 +7,6 @@
 #include <stddef.h>
 #include <stdio.h>
 
-#include "core/election/rules.h"
 #include "core/trace/summary.h"
 
 /* Prints as fprintf would, at most 32 KiB at a time.  Longer output ends with "...". */
@@ -37,9 +36,6 @@ size_t print_character(FILE *out, const char *string);
 void print_lines(FILE *out, const char *string);
 /* The same for the part of a text that comes before `end`. */
 void print_lines_until(FILE *out, const char *string, const char *end);
-
-/* Prints a line for each rule of the election that is broken on purpose. */
-void print_broken_rules(FILE *out, struct rule_set broken);
 
 /* Does the user's locale use UTF-8?  If that locale is not installed, its name decides. */
 bool print_is_unicode(void);

@@ -15,9 +15,6 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "core/judge/unjudged.h"
-#include "core/trace/summary.h"
-
 struct writer {
     FILE *out;
     bool needs_comma;
@@ -49,13 +46,5 @@ void writer_double(struct writer *self, const char *key, double value);
 void writer_bool(struct writer *self, const char *key, bool value);
 /* A value that is valid JSON as it is: 2.301, null. */
 void writer_literal(struct writer *self, const char *key, const char *value);
-/* A string: not every reader keeps all 64 bits of a number. */
-void writer_seed(struct writer *self, const char *key, uint64_t seed);
 /* A number, or null for SUMMARY_UNMEASURED. */
 void writer_measured(struct writer *self, const char *key, int64_t value);
-
-/* {"failover_us":…,"downtime_us":…,"split_brain_us":…,"lost_writes":…} with null for what is not
- * measured.  What else its source has measured follows in further members. */
-void writer_summary(struct writer *self, const char *key, const struct summary *summary);
-/* [{"property":"recovery","why":"..."}] */
-void writer_unjudged(struct writer *self, const char *key, const struct unjudged *unjudged);

@@ -90,7 +90,7 @@ void process_last_stderr(const struct process *self, struct text *out);
 /* Adds the line of its stderr that says why its last life has failed (last_words.h). */
 void process_last_words(const struct process *self, struct text *out);
 
-/* Adds how it has ended, for example "signal 9 (Killed)", or "status 1; its last words:
+/* Adds how it has ended, for example "signal 9 (Killed)", or "status 1; its last output:
  * KeyError: 'term' (raft.py, line 12)". */
 void process_describe_exit(const struct process *self, struct text *out);
 

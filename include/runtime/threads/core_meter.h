@@ -40,8 +40,8 @@ void core_meter_expect_neighbours(void);
 /* Returns those totals that are about the cores, and about no process. */
 struct core_totals core_meter_read_cores(void);
 
-/* Begins to measure from now on. */
-void core_meter_open(struct core_meter *self);
+/* Begins to measure a process and its descendants from now on. */
+void core_meter_open_process(struct core_meter *self, long process);
 void core_meter_close(struct core_meter *self);
 
 /* Tells the meter that a timer has woken its thread so much too late. */
@@ -53,5 +53,4 @@ int64_t core_meter_read(struct core_meter *self);
 
 /* The same for another process and its descendants.  All their waiting counts, whoever causes it.
  * It is 0 where the kernel does not tell. */
-void core_meter_open_process(struct core_meter *self, long process);
 int64_t core_meter_read_process(struct core_meter *self);

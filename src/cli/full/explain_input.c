@@ -146,6 +146,17 @@ static enum err read_results(struct explain_input *self, const struct explain_re
     return err == ERR_NONE ? shards_add_up(&self->shards, &self->results, info) : err;
 }
 
+/* What to call input `number` (from 1) in messages: its path, "stdin" for -, or "pipe2" for
+ * /dev/fd/63.  Only that last name is written to *out. */
+static const char *pipe_name(const char *path, int number, struct text *out) {
+    if (text_equal(path, "-"))
+        return "stdin";
+    if (!text_starts(path, "/dev/fd/") && !text_starts(path, "/proc/self/fd/"))
+        return path;
+    text_addf(out, "pipe%d", number);
+    return out->data;
+}
+
 /* Reads the pipe at request->paths[at] as a log.  If it is the first path and carries a trace, that
  * takes the place of the reader, and so do results. */
 static enum err read_pipe(struct explain_input *self, const struct explain_request *request, int at,
@@ -172,8 +183,8 @@ static enum err read_pipe(struct explain_input *self, const struct explain_reque
     if (content == CONTENT_TRACE)
         err = refuse_mixture(pipe.path, "a trace", info);
     if (err == ERR_NONE)
-        err = log_files_read_descriptor(self->reader, lines_input_name(path, at + 1, &name),
-                                        pipe.fd, pipe.unread.data, pipe.unread.end, info);
+        err = log_files_read_descriptor(self->reader, pipe_name(path, at + 1, &name), pipe.fd,
+                                        pipe.unread.data, pipe.unread.end, info);
     lines_close(&pipe);
     return err;
 }

@@ -25,8 +25,6 @@ static void on_signal(int number) {
  * pipe that nobody reads. */
 static void on_alarm(int number) {
     (void)number;
-
-    /* This is the exit code that a shell reports for the signal: 128 plus its number. */
     _exit(EXIT_SIGNAL_BASE + noted);
 }
 

@@ -161,12 +161,3 @@ bool lines_wait(struct lines *self) {
             return false; /* lines_next() reports it */
     }
 }
-
-const char *lines_input_name(const char *path, int number, struct text *out) {
-    if (text_equal(path, "-"))
-        return "stdin";
-    if (!text_starts(path, "/dev/fd/") && !text_starts(path, "/proc/self/fd/"))
-        return path;
-    text_addf(out, "pipe%d", number);
-    return out->data;
-}

@@ -200,15 +200,13 @@ int output_end(int exit_code) {
     output_note(stdout);
     if (output_errno == 0)
         output_errno = errno; /* fflush() failed without marking the stream */
-    /* A reader that has gone (`| head -1`) is no error, nor is the run that it cut short:
-     * its INCONCLUSIVE becomes HOLDS (0). */
+    /* A reader that has gone (`| head -1`) is no error, nor is the run that it cut short. */
     if (output_errno == EPIPE)
         return exit_code == EXIT_INCONCLUSIVE ? EXIT_HOLDS : exit_code;
 
     print(stderr, "ringleader: cannot write to stdout: %s\n", strerror(output_errno));
     clearerr(stdout); /* report it once */
 
-    /* The code becomes 4, an error of the environment, but a violation's 1 stays. */
     return exit_code_worse(exit_code, EXIT_ENVIRONMENT);
 }
 

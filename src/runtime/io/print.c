@@ -10,7 +10,6 @@
 
 #include "core/base/macros.h"
 #include "core/base/text.h"
-#include "core/election/rules.h"
 #include "core/trace/summary.h"
 #include "runtime/threads/waiting.h"
 
@@ -81,14 +80,6 @@ struct line_text did_you_mean(const char *word, const char *const *words, int co
         snprintf(hint.data, sizeof hint.data, "; did you mean `%.*s%s`?", (int)dashes, word,
                  nearest);
     return hint;
-}
-
-void print_broken_rules(FILE *out, struct rule_set broken) {
-    for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        if (rule_broken(broken, rule))
-            print(out, "broken on purpose: %s (%s)\n", rule_table[rule].name,
-                  rule_table[rule].change);
-    }
 }
 
 bool print_is_unicode(void) {

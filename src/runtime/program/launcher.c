@@ -3,7 +3,6 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdio.h>
@@ -86,11 +85,10 @@ void launcher_close(struct launcher *self) {
 
     /* Orphans become our children.  If the guard is the only one, it need not search /proc. */
     char children[32] = "";
-    const int fd = open(text_temp("/proc/self/task/%d/children", getpid()), O_RDONLY | O_CLOEXEC);
-    if (fd >= 0 && self->begun_ticks > 0)
-        (void)!read(fd, children, sizeof children - 1);
-    if (fd >= 0)
-        close(fd);
+    if (self->begun_ticks > 0)
+        (void)sys_read_file(text_temp("/proc/self/task/%d/children", getpid()), children,
+                            sizeof children);
+
     /* The file has each child's pid and a blank.  The line "." spares the guard its search. */
     if (text_equal(children, text_temp("%d ", self->guard)))
         (void)!write(self->guard_in, ".\n", 2);

@@ -4,7 +4,7 @@
  * No program can hold up the others: each has a credit of lines, and the rest waits in its pipe.
  * A program that never asks for a wake keeps its own time; it is stopped during a pause.
  *
- * It answers the first, `init`, with `init_ok`, and is then "ready".  Cluster time begins when all
+ * A program is "ready" once it has answered `init` with `init_ok`.  Cluster time begins when all
  * are ready.
  */
 #include "runtime/program/live.h"

@@ -91,13 +91,9 @@ bool process_inspect(long pid, struct process_seen *out) {
     char path[64], line[400];
     snprintf(path, sizeof path, "/proc/%ld/stat", pid);
     /* process_next() passes 0 for the entries of /proc that are not processes. */
-    const int fd = pid > 0 ? open(path, O_RDONLY | O_CLOEXEC) : -1;
-    if (fd < 0)
+    if (pid <= 0 || !sys_read_file(path, line, sizeof line))
         return false;
 
-    const ssize_t length = read(fd, line, sizeof line - 1);
-    close(fd);
-    line[length > 0 ? length : 0] = '\0';
     const char *at = strrchr(line, ')'); /* the name may have one, too */
     if (at == NULL || at[1] != ' ')
         return false;

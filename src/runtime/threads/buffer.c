@@ -7,9 +7,7 @@
 #include "core/trace/event.h"
 
 bool buffer_reserve(struct buffer *self, size_t bytes) {
-    /* Half of the buffer is free after that, so a byte is seldom moved. */
-
-    /* `space` is the capacity that leaves half free. */
+    /* A capacity of `space` leaves half of the buffer free, so a byte is seldom moved. */
     const size_t used = buffer_bytes(self), space = 2 * (used + bytes);
     if (used == 0) {
         self->begin = 0;

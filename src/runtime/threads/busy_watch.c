@@ -96,7 +96,7 @@ enum err busy_watch_open(struct cluster *cluster, struct busy_watch **out, struc
 
     enum err err = ERR_NONE;
     self->cluster = cluster;
-    core_meter_open(&self->meter);
+    core_meter_open_process(&self->meter, getpid());
     if (!sys_pipe(self->quit))
         err = cluster_no_descriptor(info, "measuring the load");
     else if (!sys_thread(&self->thread, run_watch, self))

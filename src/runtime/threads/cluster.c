@@ -149,10 +149,9 @@ static void *run_task(void *argument) {
 
 enum err task_start(struct task *self, int64_t (*work)(struct task *), const char *name,
                     struct err_info *info) {
-    /* The pipe that wakes it is made once, and kept for later lives. */
-
     REQUIRE(!self->running);
 
+    /* The pipe that wakes it is made once, and kept for later lives. */
     if (self->wake[0] < 0 && !sys_pipe(self->wake))
         return cluster_no_descriptor(info, name);
 

@@ -417,10 +417,6 @@ struct core_totals core_meter_read_cores(void) {
     return totals;
 }
 
-void core_meter_open(struct core_meter *self) {
-    core_meter_open_process(self, getpid());
-}
-
 void core_meter_open_process(struct core_meter *self, long process) {
     char text[2048];
     *self = (struct core_meter){ .process = process, .was_crowded = true };

@@ -40,7 +40,7 @@ static void *wait_for_lock(void *lock) {
 
 TEST(it_follows_threads_and_processes_and_leaks_no_descriptor) {
     const struct resources before = resources_now();
-    core_meter_open(&meter);
+    core_meter_open_process(&meter, getpid());
     if (!meter.kernel_tells)
         skip();
 
