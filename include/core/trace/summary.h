@@ -1,7 +1,7 @@
 /* The four numbers of a run: failover time, downtime, split brain and lost writes.
  *
  * This is the only place to ask for them and their words; assets/manual/results.md defines them.
- * writer_summary() in io/writer.h writes them as JSON.
+ * campaign/results_json.c writes them as JSON.
  */
 #pragma once
 
