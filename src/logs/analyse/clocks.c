@@ -122,7 +122,7 @@ static const struct log_entry *find_sending(const struct message_end *topic,
 }
 
 static void find_bounds(struct aligner *self) {
-    list_sort(self->ends.data, self->ends.count, sizeof *self->ends.data, by_topic);
+    list_sort(&self->ends, by_topic);
 
     const struct message_end *topic = self->ends.data;
     LIST_EACH (const struct message_end, end, &self->ends) {
@@ -266,7 +266,7 @@ static void sort_entries(struct analysis *self) {
         }
     }
 
-    list_sort(self->entries.data, self->entries.count, sizeof *self->entries.data, by_order);
+    list_sort(&self->entries, by_order);
 }
 
 void clocks_merge(struct analysis *analysis) {

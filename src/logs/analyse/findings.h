@@ -97,8 +97,8 @@ struct lead {
     const struct log_entry *first, *last;         /* that show it, by anybody's word */
     const struct log_entry *own_first, *own_last; /* by its own word, with `end`; or NULL */
     const struct log_entry *end;                  /* its own line that ends it, or NULL */
-    const struct log_entry
-        *sequel; /* without an end: its next line that is not a leader's, or NULL */
+    /* without an end: its next line that is not a leader's, or NULL */
+    const struct log_entry *sequel;
     const struct lead *displaced; /* the lead before it, if no line had missed or ended that */
 };
 
@@ -132,8 +132,8 @@ struct incident {
     enum incident_kind kind;
     uint8_t node, other; /* may be NOBODY; `other` of an open incident led last */
     const struct log_entry *first, *last;
-    const struct log_entry
-        *claim;                 /* of `other`, if two leaders have no line of its so far; or NULL */
+    /* of `other`, if two leaders have no line of its so far; or NULL */
+    const struct log_entry *claim;
     bool is_unannounced;        /* no line misses or ends the old leader: `first` only shows it */
     const struct lead *earlier; /* another node's lead before it, which may go on; or NULL */
     struct interval interval;

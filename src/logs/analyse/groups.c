@@ -80,7 +80,7 @@ static bool list_groups(const struct analysis *self, group_list *groups) {
             return false;
     }
 
-    list_sort(groups->data, groups->count, sizeof *groups->data, by_name);
+    list_sort(groups, by_name);
 
     const char *minor = self->system->minor;
     size_t count = 0;
@@ -132,7 +132,7 @@ static enum err choose(struct analysis *self, group_list *groups, const char *wa
     if (groups->count == 0)
         return ERR_NONE;
 
-    list_sort(groups->data, groups->count, sizeof *groups->data, by_weight);
+    list_sort(groups, by_weight);
     const char *chosen = wanted != NULL ? find_wanted(groups, wanted) : groups->data->name;
     if (chosen == NULL)
         return err_describe(info, ERR_TRACE,

@@ -134,6 +134,5 @@ void incidents_complete(struct analysis *analysis) {
         add_overlaps(analysis);
     add_rivalries(analysis, first_overlap);
 
-    list_sort(analysis->incidents.data, analysis->incidents.count, sizeof(struct incident),
-              by_gravity);
+    list_sort(&analysis->incidents, by_gravity);
 }

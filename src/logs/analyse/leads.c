@@ -12,8 +12,8 @@ struct standing {
     struct lead *lead;             /* its latest */
     const struct log_entry *rival; /* the first line of another's lead since its own last claim */
     const struct log_entry *stop;  /* its shutdown, until it starts again */
-    const struct log_entry
-        *restart;          /* its latest start, or its first line after a hole in its log */
+    /* its latest start, or its first line after a hole in its log */
+    const struct log_entry *restart;
     const struct log *log; /* the latest that follows a hole */
 };
 
@@ -31,10 +31,10 @@ struct election {
     struct belief beliefs[PROCESSES_MAX];
     struct lead *current;          /* that which the next leader succeeds, or NULL */
     const struct log_entry *shown; /* the latest line that shows that lead, or NULL */
-    const struct log_entry
-        *had_leader; /* the latest that shows any leader, even unnamed; or NULL */
-    const struct log_entry
-        *interim; /* the first that finds an unnamed one after that lead, or NULL */
+    /* the latest that shows any leader, even unnamed; or NULL */
+    const struct log_entry *had_leader;
+    /* the first that finds an unnamed one after that lead, or NULL */
+    const struct log_entry *interim;
     struct waits waits;
 };
 
@@ -435,7 +435,7 @@ static int by_first_line(const void *left, const void *right) {
 
 void leads_find(struct analysis *analysis) {
     /* An entry begins at most its writer's lead and another, so the leads never have to move. */
-    if (!list_grow_by(&analysis->leads, 2 * analysis->entries.count)) {
+    if (!list_grow(&analysis->leads, 2 * analysis->entries.count)) {
         analysis->lacks_memory = true;
         return;
     }
@@ -447,5 +447,5 @@ void leads_find(struct analysis *analysis) {
 
     for (uint8_t node = 0; node < analysis->node_count; node++)
         follow_election(analysis, node);
-    list_sort(analysis->leads.data, analysis->leads.count, sizeof(struct lead), by_first_line);
+    list_sort(&analysis->leads, by_first_line);
 }

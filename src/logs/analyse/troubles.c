@@ -90,8 +90,7 @@ static bool relate(const struct analysis *self, const struct incident *incident,
 }
 
 static void look_around(const struct analysis *self, struct incident *incident) {
-    const struct log_entry *const begin = self->entries.data, *const end =
-                                                                  begin + self->entries.count;
+    const struct log_entry *begin = self->entries.data, *end = begin + self->entries.count;
     const struct log_entry *first = incident->is_unannounced ? incident->last : incident->first;
     while (first > begin && entry_same_line(first - 1, first))
         first--;
@@ -139,5 +138,5 @@ void troubles_find(struct analysis *analysis) {
     LIST_EACH (struct incident, incident, &analysis->incidents)
         look_around(analysis, incident);
 
-    list_sort(analysis->troubles.data, analysis->troubles.count, sizeof(struct trouble), by_weight);
+    list_sort(&analysis->troubles, by_weight);
 }

@@ -171,7 +171,7 @@ bool builder_add_fact(struct builder *self, struct fact fact, struct pool *texts
     if (self->kept_text == NULL || !text_equal(self->kept_text, fact.line.text))
         self->kept_text = pool_copy(texts, slice_of(fact.line.text));
     fact.line.text = self->kept_text;
-    if (fact.line.text == NULL || !list_grow(&self->facts))
+    if (fact.line.text == NULL || !list_grow(&self->facts, 1))
         return false;
 
     begin_series(self, &fact);
@@ -209,7 +209,7 @@ void builder_take(struct builder *self, enum direction direction, struct log *ou
         fact->steps_back = steps->count - fact->steps_forward;
     }
 
-    list_sort(self->facts.data, self->facts.count, sizeof(struct fact), by_position);
+    list_sort(&self->facts, by_position);
     out->facts = self->facts.data;
     out->fact_count = self->facts.count;
     out->steps_back = steps->count;

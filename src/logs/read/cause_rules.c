@@ -36,7 +36,7 @@ static enum err begin_block(const struct block_line *self, enum cause_kind kind)
     if (self->value[strspn(self->value, "abcdefghijklmnopqrstuvwxyz0123456789-")] != '\0')
         return refuse(self, "expected a name such as `slow-disk`");
 
-    struct log_cause *cause = list_grow(&file->causes) ? malloc(sizeof *cause) : NULL;
+    struct log_cause *cause = list_grow(&file->causes, 1) ? malloc(sizeof *cause) : NULL;
     if (cause == NULL)
         return ERR_NO_MEMORY;
 

@@ -14,7 +14,6 @@
 #include "core/base/time.h"
 #include "logs/read/builder.h"
 #include "logs/read/excerpts.h"
-#include "logs/read/explanation.h"
 #include "logs/read/fact.h"
 #include "logs/read/line.h"
 #include "logs/read/list.h"
@@ -28,7 +27,6 @@
 #include "logs/read/stems.h"
 #include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
-#include "logs/read/vocabulary.h"
 #include "logs/read/words.h"
 
 enum { FIRST_SAMPLES = 16 };     /* later, only lines whose number is a power of two */
@@ -42,9 +40,6 @@ enum {
     ALL_ORIGINS_MAX = 10000,
     FACTS_MAX = 500000,
 };
-
-/* A stream that seems to be older than this has been dated to an earlier year on purpose. */
-#define STREAM_AGE_MAX_US (300 * US_PER_DAY)
 
 static int64_t now_us(void) {
     return (int64_t)time(NULL) * US_PER_S;
@@ -613,13 +608,6 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
 
     if (length == 0)
         return ERR_NONE;
-
-    /* A stream is current, unless a 29 February has shown that it is from an earlier year. */
-    for (size_t i = 0; self->written_us == 0 && i < self->origins.count; i++) {
-        struct date_state *dates = &self->origins.data[i].dates;
-        if (now_us() - dates->written_us < STREAM_AGE_MAX_US)
-            dates->written_us = now_us();
-    }
 
     self->has_nul = self->has_nul || memchr(bytes, '\0', length) != NULL;
     self->has_escape = self->has_escape || memchr(bytes, '\x1b', length) != NULL;

@@ -1,12 +1,13 @@
 /* An input of a reader: a file whose bytes are fed as they come. */
 #pragma once
 
+#include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "core/base/error.h"
-#include "core/base/node.h"
+#include "logs/read/fact.h"
 
-struct log_explanation;
 struct log_input;
 struct log_reader;
 
@@ -20,6 +21,19 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
 
 /* Ends the input.  An unfinished last line counts too. */
 enum err log_input_end(struct log_input *self, struct err_info *info);
+
+/* How one line is understood, for `explain --line`. */
+struct log_explanation {
+    bool stamped;      /* it has a time; else `at`, `zoned`, `dated` and `zone_s` say nothing */
+    struct span at;    /* as in `struct fact` */
+    bool zoned, dated; /* as in `struct log` */
+    bool has_day;      /* else it is a time of day alone */
+    int32_t zone_s;
+    const char *source;       /* as in `struct log` */
+    const char *text;         /* what patterns are matched against; valid until the next line */
+    const struct fact *facts; /* one for each rule that counts, without its line; likewise */
+    size_t fact_count;
+};
 
 /* Tells how one line would be understood, without adding it to the facts.  ERR_NO_MEMORY. */
 enum err log_input_explain(struct log_reader *self, const char *line, struct log_explanation *out,

@@ -132,10 +132,8 @@ static struct slice text_of(const held_text *held) {
 }
 
 bool layout_hold(held_text *self, struct slice bytes) {
-    while (self->capacity < self->count + bytes.length + LOG_SLACK_BYTES) {
-        if (!list_reserve(&self->data, &self->capacity, 1))
-            return false;
-    }
+    if (!list_grow(self, bytes.length + LOG_SLACK_BYTES))
+        return false;
 
     memcpy(self->data + self->count, bytes.data, bytes.length);
     self->count += bytes.length;

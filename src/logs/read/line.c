@@ -21,7 +21,6 @@
 #include "logs/read/secrets.h"
 #include "logs/read/slice.h"
 #include "logs/read/timestamp.h"
-#include "logs/read/vocabulary.h"
 #include "logs/read/words.h"
 
 /* ---- JSON records ---------------------------------------------------------------------------- */
@@ -1345,9 +1344,9 @@ static char *put_part(const struct log_line *self, struct slice match, char *out
     if (match_end - from > capacity_bytes) {
         const char *head_end = from + capacity_bytes / 2 - sizeof dots,
                    *tail = match_end - capacity_bytes / 2;
-        while (head_end > from && (*head_end & 0xC0) == 0x80)
+        while (head_end > from && text_is_continuation(*head_end))
             head_end--;
-        while (tail < match_end && (*tail & 0xC0) == 0x80)
+        while (tail < match_end && text_is_continuation(*tail))
             tail++;
 
         out = put(out, slice_between(from, head_end), SIZE_MAX);
@@ -1357,8 +1356,7 @@ static char *put_part(const struct log_line *self, struct slice match, char *out
     }
 
     const char *to = end - from > capacity_bytes ? from + capacity_bytes : end;
-    /* Do not cut within a UTF-8 character. */
-    while (to > from && (*to & 0xC0) == 0x80)
+    while (to > from && text_is_continuation(*to))
         to--;
     out = put(out, slice_between(from, to), SIZE_MAX);
     return put(out, slice_of(to < end ? dots : ""), SIZE_MAX);

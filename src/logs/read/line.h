@@ -8,7 +8,7 @@
 #include "logs/read/prefix.h"
 #include "logs/read/slice.h"
 #include "logs/read/timestamp.h"
-#include "logs/read/vocabulary.h"
+#include "logs/read/words.h"
 
 enum {
     LOG_LINE_BYTES = 65536, /* longer lines are truncated */

@@ -6,30 +6,24 @@
 
 enum { FIRST_BYTES = 1024 };
 
-bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes) {
-    const size_t wider = *capacity == 0 ? FIRST_BYTES / row_bytes + 1 : 2 * *capacity;
-    void *rows;
-    memcpy(&rows, pointer, sizeof rows);
-    rows = realloc(rows, wider * row_bytes);
-    if (rows == NULL)
+bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes, size_t rows) {
+    size_t wider = *capacity == 0 ? FIRST_BYTES / row_bytes + 1 : 2 * *capacity;
+    while (wider < rows)
+        wider *= 2;
+
+    void *data;
+    memcpy(&data, pointer, sizeof data);
+    data = realloc(data, wider * row_bytes);
+    if (data == NULL)
         return false;
 
-    memcpy(pointer, &rows, sizeof rows);
+    memcpy(pointer, &data, sizeof data);
     *capacity = wider;
     return true;
 }
 
-bool list_reserve_rows(void *pointer, size_t *capacity, size_t row_bytes, size_t rows) {
-    while (*capacity < rows) {
-        if (!list_reserve(pointer, capacity, row_bytes))
-            return false;
-    }
-
-    return true;
-}
-
-void list_sort(void *rows, size_t count, size_t row_bytes,
-               int (*order)(const void *, const void *)) {
+void list_sort_rows(void *rows, size_t count, size_t row_bytes,
+                    int (*order)(const void *, const void *)) {
     const char *row = rows;
     for (size_t i = 1; i < count; i++, row += row_bytes) {
         if (order(row, row + row_bytes) > 0) {

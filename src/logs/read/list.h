@@ -20,34 +20,28 @@
 /* NOLINTEND(bugprone-macro-parentheses) */
 
 /* NOLINTBEGIN(bugprone-sizeof-expression): a row may be a pointer */
-/* Makes space for one more.  False: no memory; the list is unchanged. */
-#define list_grow(list)                                                                            \
-    ((list)->count < (list)->capacity ||                                                           \
-     list_reserve(&(list)->data, &(list)->capacity, sizeof *(list)->data))
-
 /* Makes space for `more` rows.  False: no memory; the rows are unchanged. */
-#define list_grow_by(list, more)                                                                   \
+#define list_grow(list, more)                                                                      \
     ((list)->count + (more) <= (list)->capacity ||                                                 \
-     list_reserve_rows(&(list)->data, &(list)->capacity, sizeof *(list)->data,                     \
-                       (list)->count + (more)))
+     list_reserve(&(list)->data, &(list)->capacity, sizeof *(list)->data, (list)->count + (more)))
 
 /* Appends a row.  Returns false if memory runs out. */
 #define list_add(list, ...)                                                                        \
-    (list_grow(list) ? ((list)->data[(list)->count++] = __VA_ARGS__, true) : false)
+    (list_grow(list, 1) ? ((list)->data[(list)->count++] = __VA_ARGS__, true) : false)
+
+/* As qsort(), but rows that are in order already cost neither time nor memory. */
+#define list_sort(list, order)                                                                     \
+    list_sort_rows((list)->data, (list)->count, sizeof *(list)->data, order)
 /* NOLINTEND(bugprone-sizeof-expression) */
 
 /* Frees the rows, and leaves the list empty. */
 #define list_free(list)                                                                            \
     (free((list)->data), (list)->data = NULL, (list)->count = (list)->capacity = 0)
 
-/* Doubles the capacity of a list.  `pointer` is the address of its `data`, which may point to any
- * type and is therefore copied with memcpy().  Returns false, and changes nothing, if memory runs
- * out. */
-bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes);
+/* Behind list_grow(): doubles the capacity until it is at least `rows`.  `pointer` is the address
+ * of the list's `data`, which may point to any type and is therefore copied with memcpy(). */
+bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes, size_t rows);
 
-/* Behind list_grow_by(): makes the capacity at least `rows`. */
-bool list_reserve_rows(void *pointer, size_t *capacity, size_t row_bytes, size_t rows);
-
-/* As qsort(), but rows that are in order already cost neither time nor memory. */
-void list_sort(void *rows, size_t count, size_t row_bytes,
-               int (*order)(const void *, const void *));
+/* Behind list_sort(). */
+void list_sort_rows(void *rows, size_t count, size_t row_bytes,
+                    int (*order)(const void *, const void *));

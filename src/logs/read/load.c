@@ -7,11 +7,9 @@
 
 #include "core/base/error.h"
 #include "core/base/text.h"
-#include "logs/read/matcher.h"
+#include "logs/read/no_memory.h"
 #include "logs/read/reader.h"
-#include "logs/read/reader_state.h"
 #include "logs/read/rules.h"
-#include "logs/read/slice.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/lines.h"
 
@@ -22,7 +20,7 @@ static enum err add_rules_file(struct log_reader *reader, const char *path, stru
     size_t length = 0;
     enum err err = lines_open(&lines, path, RULES_BYTES_MAX, info);
     if (text == NULL)
-        err = err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+        err = logs_no_memory(info);
 
     for (size_t bytes = 1; err == ERR_NONE && bytes > 0; length += bytes) {
         const char *line;
@@ -45,13 +43,12 @@ enum err logs_load(struct log_reader **out, const char *rules, struct err_info *
     struct log_reader *reader = log_reader_open();
     *out = NULL;
     if (reader == NULL)
-        return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+        return logs_no_memory(info);
 
     enum err err = ERR_NONE;
     for (int i = 0; err == ERR_NONE && i < log_rule_count; i++) {
         const struct builtin *file = &log_rules[i];
-        err = matcher_add_rules(reader->matcher, file->name,
-                                (struct slice){ file->bytes, file->length }, info);
+        err = log_reader_rules(reader, file->name, file->bytes, file->length, info);
     }
 
     while (err == ERR_NONE && rules != NULL && *rules != '\0') {

@@ -20,7 +20,7 @@
 #include "logs/read/rules.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
-#include "logs/read/vocabulary.h"
+#include "logs/read/words.h"
 
 enum { SAME_MAX = 16 }; /* how often a `same` rule may match in one line */
 
@@ -120,12 +120,12 @@ const struct vocabulary *matcher_vocabulary(const struct matcher *self) {
 
 /* Appends a set, which owns the file unless this fails. */
 static enum err add_set(struct matcher *self, struct rule_file *file, struct err_info *info) {
-    const size_t rule_count = self->rule_count + (size_t)file->system.rule_count;
+    const size_t rule_count = self->rule_count + file->rules.count;
     if (rule_count > PREFILTER_RULES_MAX)
         return err_describe(info, ERR_USAGE, "there are more than %d rules", PREFILTER_RULES_MAX);
     if (!extend_vocabulary(&self->vocabulary, &file->system))
         return err_describe(info, ERR_USAGE, "the rules name too many programs or keys");
-    if (!list_grow(&self->sets))
+    if (!list_grow(&self->sets, 1))
         return logs_no_memory(info);
 
     for (size_t i = 0; i < self->sets.count; i++) {
@@ -196,9 +196,8 @@ static bool list_rule(struct match_tables *tables, const struct log_rule *rule, 
 
 /* Lists the rules of the set with this number.  Returns false if memory runs out. */
 static bool list_set(struct matcher *self, uint16_t set) {
-    const struct log_system *system = &self->sets.data[set].file->system;
-    for (int i = 0; i < system->rule_count; i++) {
-        if (!list_rule(self->tables, &system->rules[i], set))
+    LIST_EACH (const struct log_rule, rule, &self->sets.data[set].file->rules) {
+        if (!list_rule(self->tables, rule, set))
             return false;
     }
 

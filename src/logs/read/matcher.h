@@ -8,7 +8,7 @@
 #include "logs/read/fact.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
-#include "logs/read/vocabulary.h"
+#include "logs/read/words.h"
 
 struct matcher;
 

@@ -156,8 +156,7 @@ static int by_time(const void *left, const void *right) {
 }
 
 void mentions_sort(struct mentions *self) {
-    if (self->lines.count > 0)
-        qsort(self->lines.data, self->lines.count, sizeof *self->lines.data, by_time);
+    list_sort(&self->lines, by_time);
 }
 
 void mentions_close(struct mentions *self) {

@@ -228,7 +228,7 @@ static void order_parts(struct log_reader *self) {
     for (size_t i = 1; i < self->inputs.count; i++) {
         struct log_input *input = inputs[i];
         /* An insertion sort: find the nearest earlier part of the same log, then go back past
-         * the parts that are newer.  An input that the caller has named stays where it is. */
+         * the parts that are newer. */
         size_t to = i;
         while (to > 0 && !stems_same_rotation(input->path, inputs[to - 1]->path))
             to--;
@@ -423,8 +423,7 @@ const struct facts *log_reader_finish(struct log_reader *self) {
         const bool is_paste = word_is_generic(slice_of(stems[i]), self->facts.programs) ||
                               (self->inputs.count == 1 && input->excerpts.number > 0);
         const char *previous = i > 0 ? self->inputs.data[i - 1]->path : input->path;
-        const bool follows_hole =
-            stems_same_rotation(previous, input->path) && stems_skip_a_part(previous, input->path);
+        const bool follows_hole = stems_skip_a_part(previous, input->path);
         const char **sources = sources_of(self, input);
         good = sources != NULL;
 

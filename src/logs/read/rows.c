@@ -1,8 +1,6 @@
 /* Rewrites a text into rows, and keeps count of its lines, so that quotations can be found. */
 #include "logs/read/rows.h"
 
-#include <string.h>
-
 #include "core/base/text.h"
 #include "logs/read/slice.h"
 
@@ -10,11 +8,9 @@ bool rows_next_line(struct slice *text, struct slice *line) {
     if (text->length == 0)
         return false;
 
-    const char *end = text->data + text->length, *newline = memchr(text->data, '\n', text->length);
-    *line = slice_between(text->data, newline != NULL ? newline : end);
-    *text = slice_between(newline != NULL ? newline + 1 : end, end);
-    if (line->length > 0 && line->data[line->length - 1] == '\r')
-        line->length--;
+    const char *at = text->data, *end = at + text->length;
+    line->data = text_next_line(&at, end, &line->length);
+    *text = slice_between(at, end);
     return true;
 }
 

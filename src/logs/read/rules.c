@@ -8,7 +8,6 @@
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
-#include "core/base/time.h"
 #include "logs/read/cause_rules.h"
 #include "logs/read/list.h"
 #include "logs/read/no_memory.h"
@@ -139,16 +138,14 @@ static bool read_message(struct reader *words, char out[LOG_WORD_BYTES]) {
 static bool fail_at(struct reader *words, struct slice line, const char *at, const char *message) {
     words->failed = true;
     words->error.column = 1;
-    /* Columns count characters, so the continuation bytes of UTF-8 are skipped. */
     for (const char *c = line.data; c < at; c++)
-        words->error.column += (*c & 0xC0) != 0x80;
+        words->error.column += !text_is_continuation(*c);
     text_copy(words->error.message, sizeof words->error.message, message);
     return false;
 }
 
 /* Reads a line `MEANING... ["WORDS"]  PATTERN`.  False: `words` holds the error. */
-static bool read_rule(struct reader *words, struct slice line, struct log_rule *rule,
-                      struct pattern *pattern) {
+static bool read_rule(struct reader *words, struct slice line, struct log_rule *rule) {
     /* The meanings end at two blanks or a tab outside quotes. */
     const char *end = line.data + line.length, *gap = skip_blanks(line.data);
     for (bool quoted = false; gap < end; gap++) {
@@ -191,14 +188,15 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
 
     const struct slice text = slice_between(skip_blanks(gap), end);
     struct text message = text_local(STATEMENT_MESSAGE_BYTES);
+    struct pattern pattern;
     size_t wrong;
-    if (!pattern_read(pattern, text, &wrong, &message))
+    if (!pattern_read(&pattern, text, &wrong, &message))
         return fail_at(words, line, text.data + wrong, message.data);
 
     rule->pattern = text.data;
 
     /* Some meanings need certain fields. */
-    const unsigned fields = pattern->fields;
+    const unsigned fields = pattern.fields;
     const unsigned names =
         fields & (PATTERN_HAS(ME) | PATTERN_HAS(WHO) | PATTERN_HAS(AS) | PATTERN_HAS(IP));
     /* names & (names - 1) is 0 if fewer than two bits are set. */
@@ -246,7 +244,6 @@ static enum err read_line(struct rule_file *self, struct slice line, int number,
     }
 
     struct log_rule rule = { .system = &self->system, .line = number };
-    struct pattern pattern;
     if (self->rules.count == RULES_MAX) {
         (void)reader_fail_with(words, "too many rules");
         return ERR_USAGE;
@@ -255,7 +252,7 @@ static enum err read_line(struct rule_file *self, struct slice line, int number,
     if (cause_rules_owns(line))
         return read_block_line(self, line, number, words);
 
-    if (!read_rule(words, line, &rule, &pattern))
+    if (!read_rule(words, line, &rule))
         return ERR_USAGE;
 
     return list_add(&self->rules, rule) ? ERR_NONE : ERR_NO_MEMORY;
@@ -313,8 +310,6 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
                                 cause->line, cause->name);
     }
 
-    system->rules = self->rules.data;
-    system->rule_count = (int)self->rules.count;
     return ERR_NONE;
 }
 

@@ -128,8 +128,6 @@ struct log_system {
     bool has_shards;            /* `= shards`: each has a leader of its own, and no line names it */
     char term[LOG_WORD_BYTES];  /* `= term epoch`: its word for a term; "term" */
     char minor[LOG_WORD_BYTES]; /* `= minor metadata`: groups with this word are told of last */
-    const struct log_rule *rules;
-    int rule_count;
     char relies_on[LOG_WORDS_BYTES]; /* `= relies on etcd consul`: their causes count; each name is
                                         followed by a blank */
     char embeds[LOG_WORDS_BYTES];    /* `= embeds postgresql`: in the same form */

@@ -5,6 +5,15 @@
 
 #include "logs/read/slice.h"
 
+enum { VOCABULARY_BYTES = 4096 };
+
+/* The words of all rule files that help to find the writer of a line, before any rule is tried.
+ * Both are lists for slice_among(). */
+struct vocabulary {
+    char programs[VOCABULARY_BYTES];    /* the names of the systems, `= reads` and `= programs` */
+    char writer_keys[VOCABULARY_BYTES]; /* `= writer in` */
+};
+
 /* What people call the members of a cluster, as a list for word_among(). */
 #define MACHINES "node server host member machine instance pod vm router broker "
 

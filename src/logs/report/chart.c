@@ -74,7 +74,7 @@ static int by_beginning(const void *left, const void *right) {
 
 /* An instant gets a microsecond, to be seen. */
 static void draw_bars(struct chart *self) {
-    list_sort(self->bars.data, self->bars.count, sizeof(struct bar), by_beginning);
+    list_sort(&self->bars, by_beginning);
     LIST_EACH (const struct bar, bar, &self->bars) {
         const int64_t from_us = on_axis_us(self, bar->first);
         const int64_t until_us = time_max(on_axis_us(self, bar->last), from_us + 1);

@@ -8,10 +8,8 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "logs/read/explanation.h"
 #include "logs/read/fact.h"
 #include "logs/read/input.h"
-#include "logs/read/reader_state.h"
 #include "logs/read/rules.h"
 #include "runtime/io/print.h"
 
@@ -56,7 +54,6 @@ static void print_time(const struct log_explanation *line) {
  * such as {who}, has captured. */
 static void print_fact(const struct fact *fact) {
     const struct log_rule *rule = fact->rule;
-    struct text length = text_local(32);
     print(stdout, "\n");
     print_row("system", rule->system->title);
     print(stdout, "%-8s %s:%d: %s\n", "rule", rule->system->path, rule->line, rule->pattern);
@@ -93,10 +90,8 @@ static void print_fact(const struct fact *fact) {
         print(stdout, "%-8s %u\n", "{term}", (unsigned)fact->term);
     if (fact->count != 0)
         print(stdout, "%-8s %u\n", "{count}", (unsigned)fact->count);
-
     if (fact->long_us >= 0)
-        text_add(&length, short_duration(fact->long_us).data);
-    print_row("{long}", length.data);
+        print_row("{long}", short_duration(fact->long_us).data);
 }
 
 enum err one_line_explain(struct log_reader *reader, const char *line, struct err_info *info) {

@@ -3,7 +3,6 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "logs/read/explanation.h"
 #include "logs/read/fact.h"
 #include "logs/read/input.h"
 #include "logs/read/line.h"

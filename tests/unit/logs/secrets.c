@@ -1,7 +1,6 @@
 /* The passwords in a log are hidden before anything else reads it. */
 #include "core/base/error.h"
 #include "core/base/text.h"
-#include "logs/read/explanation.h"
 #include "logs/read/fact.h"
 #include "logs/read/input.h"
 #include "logs/read/secrets.h"
