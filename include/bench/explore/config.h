@@ -97,6 +97,11 @@ struct explore_config {
     uint16_t until_ms; /* with a clock: later times are not explored; 0: derive it */
 };
 
+/* Has the user asked for this property? */
+static inline bool explore_judges(const struct explore_config *self, enum property property) {
+    return (self->properties >> property & 1) != 0;
+}
+
 struct elect;
 
 /* Completes a config from its ticks, drift and elect.nodes, .policy and .broken.  unit_us is

@@ -16,14 +16,14 @@ enum search_limit { LIMIT_NONE, LIMIT_STATES, LIMIT_MEMORY, LIMIT_INTERRUPT };
 
 struct search_stats {
     uint64_t states, transitions;
-    uint64_t expanded, judged; /* states whose moves were made; those judged for liveness */
-    uint64_t beyond_terms;     /* moves not followed because a term got too high */
-    uint64_t overflows;        /* messages that did not fit into a state */
-    uint32_t depth;            /* of the last level begun: all paths so long have been judged */
-    size_t bytes;              /* peak memory */
-    enum search_limit limit;   /* what ended the search early */
-    uint32_t violation;        /* the best rank that the model reported, or 0 */
-    uint32_t violating;        /* the number of the state that has the violating move */
+    uint64_t judged;         /* states that have been judged for liveness */
+    uint64_t beyond_terms;   /* moves not followed because a term got too high */
+    uint64_t overflows;      /* messages that did not fit into a state */
+    uint32_t depth;          /* of the last level begun: all paths so long have been judged */
+    size_t bytes;            /* peak memory */
+    enum search_limit limit; /* what ended the search early */
+    uint32_t violation;      /* the best rank that the model reported, or 0 */
+    uint32_t violating;      /* the number of the state that has the violating move */
 };
 
 struct search_limits {
@@ -33,6 +33,10 @@ struct search_limits {
     bool (*interrupted)(void);                          /* polled by every thread; may be NULL */
     void (*progress)(const struct search_stats *stats); /* on the calling thread; may be NULL */
 };
+
+static inline bool search_is_interrupted(const struct search_limits *limits) {
+    return limits->interrupted != NULL && limits->interrupted();
+}
 
 /* One transition. */
 struct successor {

@@ -152,9 +152,8 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
 
     /* Unless it was renamed above, the value is copied as it is.  json_length() needs something
      * to follow a number or literal, which here may be the whole text. */
-    if (out->length == start) { /* a number may be the whole text, and end with its NUL */
+    if (out->length == start)
         text_add_n(out, value, string ? json_length(value) : strcspn(value, ",]} \t\r\n"));
-    }
 
     return search_fingerprint(out->data + start, out->length - start);
 }
@@ -559,7 +558,7 @@ static bool depends_on_time(struct cache *self) {
  * miss, cache_verify() finds at the end. */
 static void watch_for_clock(struct cache *self, const struct step *step) {
     const bool is_sample = self->steps <= CLOCK_SAMPLES || self->steps % CLOCK_ONE_IN == 0;
-    self->needed.timed = self->has_leases && (self->config->properties >> PROPERTY_S2 & 1) != 0;
+    self->needed.timed = self->has_leases && explore_judges(self->config, PROPERTY_S2);
 
     /* Twice, for a count that is missing from the memory may change one answer, too. */
     if (!self->needed.timed && is_sample && step->input < INPUT_INIT)
@@ -674,7 +673,7 @@ static bool repeats(struct cache *self, uint32_t number, bool with_memory, struc
     same &= again.wrong == step->wrong;
     if (self->method.timed)
         same &= again.wake_ms == step->wake_ms && again.lease_ms == step->lease_ms;
-    else if ((self->config->properties >> PROPERTY_S2 & 1) != 0)
+    else if (explore_judges(self->config, PROPERTY_S2))
         same &= !again.leads || again.lease_ms <= 0; /* it has a lease only at another time */
 
     if (!same && gap != NULL) {
@@ -743,17 +742,14 @@ bool cache_depends_on_real_time(struct cache *self, struct memory_gap *gap) {
 static void describe_input(const struct cache *self, uint32_t input, struct text out) {
     if (input >= INPUT_INIT) {
         text_add(&out, "\"init\"");
-    } else if (input >= INPUT_WAKE) {
-        json_quote(json_find(body_of(self, input), "type"), &out);
-    } else {
-        struct json_member member;
-        /* The low 16 bits of a message are the number of its body. */
-        for (const char *body = self->value[(uint16_t)input]; json_next(&body, &member);) {
-            if (json_string_is(member.name, "type"))
-                json_quote(member.value, &out);
-        }
-        text_addf(&out, " from %s", program_peer_name(self->header, (uint8_t)(input >> 16)).data);
+        return;
     }
+
+    const char *type = json_find(body_of(self, input), "type");
+    if (type != NULL)
+        json_quote(type, &out);
+    if (input < INPUT_WAKE)
+        text_addf(&out, " from %s", program_peer_name(self->header, (uint8_t)(input >> 16)).data);
 }
 
 /* Is this the first `init` of its node with this life and this stored value? */

@@ -108,7 +108,7 @@ static void note_unchecked(struct check *self) {
             *why = self->stats.limit == LIMIT_INTERRUPT ? UNJUDGED_STOPPED : UNJUDGED_NOT;
         else if (!can_check(self, property))
             *why = UNJUDGED_RUNS;
-        else if ((self->request.config.properties >> property & 1) == 0)
+        else if (!explore_judges(&self->request.config, property))
             *why = UNJUDGED_UNASKED;
     }
 }

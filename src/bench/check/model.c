@@ -56,7 +56,8 @@ struct expander {
     bool alone;            /* programs may be asked */
     bool unknown;          /* an answer is not in the cache; if alone, message sets have failed */
     uint32_t added, moves; /* with message sets: messages that were new, and moves so far */
-    /* Without out->next, only one move is wanted: the first, or the first that matches. */
+    /* Without out->next, only one move is wanted: the first, or the first that matches.  end_move()
+     * writes it to `found`, and then sets that pointer to NULL unless it draws. */
     struct transition *found;
     const struct action *only; /* of this kind and outcome; NULL: any */
     uint8_t broken;            /* or ANY_MOVE */
@@ -99,8 +100,7 @@ static void take_first(const struct explorer *self, uint16_t *state, const struc
 }
 
 /* Puts the messages of an action's answer on their links, as far as its outcome sends them.  A
- * message is lost if its link is full or already ends with the same one.  Returns a bit for each
- * lost message, at its place in the answer. */
+ * message is lost if its link is full or already ends with the same one. */
 static struct lost_sends send_all(const struct explorer *self, uint16_t *state,
                                   const struct action *action) {
     const struct step *step = &self->cache.step[action->step];
@@ -145,9 +145,8 @@ struct lost_sends model_overflow(const struct explorer *self, const uint16_t *be
 
 /* ---- judging ---- */
 
-/* Has the user asked for this property? */
 static bool is_judged(const struct explorer *self, enum property property) {
-    return (self->check->config.properties >> property & 1) != 0;
+    return explore_judges(&self->check->config, property);
 }
 
 /* Returns the offset in a state of the entry for a term.
@@ -762,8 +761,6 @@ bool model_move(const struct scope *scope, struct transition *at, struct action 
 bool model_find(const struct scope *scope, struct transition *at, uint8_t broken,
                 uint64_t fingerprint) {
     uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
-    /* With none.next NULL, end_move() adds no successors, but fills `found`, and then sets that
-     * pointer to NULL unless it draws. */
     struct successors none = { .states = (uint8_t *)chosen };
     struct expander self = { *scope, at->state, next, &none, .alone = true, .found = at + 1 };
     self.broken = broken;
@@ -778,8 +775,6 @@ bool model_advance(struct explorer *explorer, struct transition *at, uint8_t fro
                    bool *lost) {
     const struct scope calm = { .explorer = explorer, .calm = true, .terms = UINT32_MAX };
     uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
-    /* With none.next NULL, end_move() writes the first move to `found`, and sets that pointer to
-     * NULL. */
     struct successors none = { .states = (uint8_t *)chosen };
     struct expander self = { calm, at->state, next, &none, .alone = true, .found = at };
     self.broken = ANY_MOVE;

@@ -64,8 +64,8 @@ enum {
 
 /* Appends a copy of the last move to the path, and returns it; or NULL if there is no memory. */
 static struct transition *extend_path(struct explorer *self) {
+    /* The path holds the start state, the steps so far, and the new one. */
     struct transition *path =
-        /* The path holds the start state, the steps so far, and the new one. */
         cache_allocated(&self->cache, realloc(self->path, (self->check->steps + 2) * sizeof *path));
     if (path == NULL)
         return NULL;
@@ -303,7 +303,7 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
 
         /* `tried` serves as a set: any number but 0 says that the key is in it. */
         (void)cache_index_add(cache, &tried, key, 1);
-        if (limits->interrupted != NULL && limits->interrupted())
+        if (search_is_interrupted(limits))
             *limit = LIMIT_INTERRUPT;
         if (*limit != LIMIT_INTERRUPT && leads_soon(self, state))
             continue;
@@ -397,7 +397,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     const bool valid = self->cache.err == ERR_NONE && (!symmetric || model_symmetry_holds(self));
     const bool cut = check->stats.limit == LIMIT_STATES && states < limits.states_max;
     /* Without any leader the whole check fails anyway, so L1 needs check->led, too. */
-    const bool judges_l1 = (check->config.properties >> PROPERTY_L1 & 1) != 0 && !cut;
+    const bool judges_l1 = explore_judges(&check->config, PROPERTY_L1) && !cut;
     if (valid && check->stats.violation != 0) {
         check->broken = (enum property)((check->stats.violation >> 8) - 1);
         find_path(scope, search, check->stats.violating, (uint8_t)check->broken);
@@ -453,7 +453,7 @@ static bool search_at_random(struct explorer *self, struct search_limits limits,
     uint32_t length = WALK_STEPS_MAX + 1;
 
     for (uint64_t done = 0; done < steps && self->cache.err == ERR_NONE; done++) {
-        if (limits.interrupted != NULL && limits.interrupted())
+        if (search_is_interrupted(&limits))
             break;
 
         /* One move in `pace` (3 to 18) is meant to be a fault, and one a wake: model_find()
@@ -539,7 +539,7 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
 
     /* A violation of safety on real links ends the check.  A stuck state does so only if safety
      * is known to hold, since a violation of safety is to be reported first. */
-    return check->broken == PROPERTY_L1 ? safe : check->broken != PROPERTY_COUNT; /* L1 is last */
+    return check->broken == PROPERTY_L1 ? safe : check->broken != PROPERTY_COUNT;
 }
 
 /* Runs the whole search.  Most programs are decided long before all their states are seen: by a
@@ -571,8 +571,7 @@ static void search_in_passes(struct explorer *self, const struct search_limits *
         (void)leads_soon(self, self->path->state); /* sets cannot show that a node really leads */
         /* Without terms, sets only grow.  sets_fail says that an earlier run with them ended in
          * an error. */
-        more =
-            self->cache.has_terms && !check->method.sets_fail; /* without terms, sets only grow */
+        more = self->cache.has_terms && !check->method.sets_fail;
         if (more && self->led && search_sets(self, limits, scale, &more))
             return;
 
@@ -601,7 +600,7 @@ static void search_timed(struct explorer *self, const struct search_limits *limi
         timed_runs_search(self, limits);
     check->led = self->led;
     check->walked = check->broken != PROPERTY_COUNT;
-    if (limits->interrupted != NULL && limits->interrupted())
+    if (search_is_interrupted(limits))
         check->stats.limit = LIMIT_INTERRUPT;
     self->cache.needed.after_runs =
         !check->walked && check->stats.limit == LIMIT_NONE && self->cache.err == ERR_NONE;
@@ -891,7 +890,7 @@ static enum err run(struct program_check *check, const char *command, struct lau
     launcher->gives_up = gives_up;
     check->waived = cache->waived;
     spare(&check->config, check->waived);
-    if (limits->interrupted != NULL && limits->interrupted())
+    if (search_is_interrupted(limits))
         check->stats.limit = LIMIT_INTERRUPT;
 
     for (bool again = check->stats.limit == LIMIT_NONE; again && cache->err == ERR_NONE;) {
@@ -951,7 +950,6 @@ enum err program_check_run(struct program_check *self, const char *command,
         const uint32_t runs = self->runs;
         program_check_close(self);
         *self = asked;
-        self->explorer = NULL;
         self->method = method;
         self->runs = method.after_runs ? runs : 0;
     }

@@ -124,10 +124,6 @@ static uint8_t run_leader(const struct run *self) {
     return NODE_NONE;
 }
 
-static bool is_interrupted(const struct search_limits *limits) {
-    return limits->interrupted != NULL && limits->interrupted();
-}
-
 /* ---- the end of the search ---- */
 
 /* Does the node lead?  In a program that has leases, it takes one. */
@@ -148,7 +144,7 @@ static uint8_t run_until_leader(struct run *self, uint8_t old, const struct sear
                 return node;
         }
 
-        if (is_interrupted(limits) || !run_move(self, next))
+        if (search_is_interrupted(limits) || !run_move(self, next))
             return NODE_NONE;
     }
 }
@@ -355,7 +351,7 @@ static void shrink(struct run *self, struct run *trial, const struct search_limi
         before = self->moves;
         for (uint32_t count = self->moves / 2; count > 0; count /= 2) {
             for (uint32_t first = 0; first < self->moves;) {
-                if (is_interrupted(limits) || cache->steps > 2 * ANSWERS_MAX)
+                if (search_is_interrupted(limits) || cache->steps > 2 * ANSWERS_MAX)
                     return;
                 if (violates_without(trial, self, first, count))
                     *self = *trial;
@@ -393,7 +389,7 @@ void timed_runs_search(struct explorer *self, const struct search_limits *limits
     rng_init(&rng, 0);
     for (*runs = 0; *runs < RUNS_MAX && *runs <= limits->states_max / STATES_FOR_RUN;) {
         if (self->cache.err != ERR_NONE || self->cache.steps > ANSWERS_MAX ||
-            is_interrupted(limits))
+            search_is_interrupted(limits))
             break;
 
         /* The first run has no incidents, and shows how long runs are. */

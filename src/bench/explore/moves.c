@@ -265,9 +265,9 @@ static void log_drop(const struct move_context *context, const struct flight *fl
                      enum drop_reason why) {
     if (!context->log->complete)
         return;
+
+    /* The drop is an event of the receiver. */
     make_event_drop(next_event(context), context->state->now_us, &flight->message,
-                    /* The drop is an event of the receiver, which is why flight->to is given
-                     * twice. */
                     (struct envelope){ flight->id, flight->to }, flight->to, why);
 }
 
@@ -516,18 +516,18 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
         node->elect.role = ROLE_FOLLOWER;
         make_event(next_event(context), state->now_us, EVENT_STOP, at);
         drop_flights(context, NODE_NONE, at, DROP_DOWN);
-        if (listed)
+        if (listed) {
             active_killed(&state->active, at, state->now_us);
-        if (listed)
             update_list(context);
+        }
     } else if (context->kind == MOVE_REVIVE) {
         start_node(context, at, true);
         make_event_start(next_event(context), state->now_us, &node->elect, &node->clock,
                          START_REVIVED);
-        if (listed)
+        if (listed) {
             active_revived(&state->active, at, state->now_us);
-        if (listed)
             update_list(context);
+        }
     } else if (context->kind == MOVE_RESIGN) {
         step(context, at, INPUT_RESIGN, NULL);
     } else if (context->kind == MOVE_RESUME) {

@@ -1,5 +1,5 @@
 /* Reductions: what need not be explored.  tests/unit/bench/explore_reductions.c turns each one off
- * and compares the states that are reached; bench_explore_search.c compares the verdicts.
+ * and compares the states that are reached; explore_search.c beside it compares the verdicts.
  *
  * `acks`: an acknowledgement arrives at once when nothing can come in between: its receiver is
  * awake and waits long enough, and no partition or pause may begin.  All it does is take a hop off

@@ -39,7 +39,6 @@ struct search_worker {
     struct successors batch;
     size_t batch_max;   /* less than BATCH when the limit on states is near */
     size_t model_bytes; /* as last seen */
-    uint32_t expanded;  /* states whose successors are in the batch */
     struct range {
         uint32_t next, end;
     } numbers, edges;       /* taken, but not used yet */
@@ -72,7 +71,7 @@ bool search_poll(struct search *self) {
         (size_t)self->pages * HUGE_PAGE + (self->model->bytes != NULL ? *self->model->bytes : 0);
     if (bytes > self->stats.bytes)
         self->stats.bytes = bytes;
-    if (limits->interrupted != NULL && limits->interrupted())
+    if (search_is_interrupted(limits))
         reach_limit(self, LIMIT_INTERRUPT);
     if (bytes > limits->memory_max)
         reach_limit(self, LIMIT_MEMORY);
@@ -365,7 +364,6 @@ static void flush(struct search_worker *worker) {
 
     pthread_mutex_lock(&self->lock);
     stats->states += added;
-    stats->expanded += worker->expanded;
     if (self->level_depth > 0) { /* no move leads to a start state */
         stats->transitions += batch->count;
         stats->beyond_terms += batch->beyond_terms;
@@ -386,7 +384,6 @@ static void flush(struct search_worker *worker) {
     pthread_mutex_unlock(&self->lock);
 
     worker->batch_max = states_left < BATCH ? (size_t)states_left : BATCH;
-    worker->expanded = 0;
     *batch = (struct successors){ .next = batch->next, .states = batch->states };
     /* Only the first worker, which is the calling thread, reports progress. */
     if (worker == self->worker && limits->progress != NULL)
@@ -459,7 +456,6 @@ static void expand_block(struct search_worker *worker, struct search_block *bloc
         if (expansion == EXPANDED) {
             if (batch->violation != 0)
                 report_violation(self, batch->violation, record.number);
-            worker->expanded++;
             adopt(worker, &before, record.number);
             continue;
         }
@@ -544,7 +540,7 @@ static void search(struct search *self) {
         model->start(model->context, i, &first->batch);
         /* `start` has added exactly one successor.  It is marked as a fault, since it has no
          * parent state that could get an edge. */
-        before.next[before.count].fault = true; /* no edge leads here */
+        before.next[before.count].fault = true;
         adopt(first, &before, i);
         if (self->crowded)
             grow_table(self);

@@ -43,13 +43,10 @@ enum {
 /* Normalizes and packs the state that a move has led to, and appends it with what the check of
  * liveness needs to know.  A state beyond the bounds is only counted. */
 static void add_successor(struct explore_state *state, struct move move, struct successors *out) {
-    /* Whether a leader is required and missing, or required and there; with one-way cuts not all
-     * nodes need acknowledge it.  No flag: no quorum is connected, so none is required. */
     static const uint8_t flags[] = {
         [AGREEMENT_MISSING] = STATE_LEADERLESS,
-        [AGREEMENT_REACHED] = STATE_AGREED,
         [LEADER_MISSING] = STATE_LEADERLESS | STATE_ONE_WAY,
-        [LEADER_PRESENT] = STATE_AGREED | STATE_ONE_WAY,
+        [LEADER_PRESENT] = STATE_ONE_WAY,
     };
     reduce_normalize(state);
 

@@ -31,12 +31,10 @@ struct explore_result {
     struct search_stats stats;
     struct explore_liveness {
         bool judged;
-        uint64_t leaderless; /* states in which there should be a leader, but is none yet */
-        uint64_t no_quorum;  /* in which none is required until another fault happens */
-        uint64_t one_way;    /* in which one is required, but not that all acknowledge it */
-        uint64_t unsure;     /* from which a path leaves the bounds */
-        int ticks_max;       /* the longest recovery */
-        int bound_ticks;     /* what L1 (recovery) allows for it */
+        uint64_t one_way; /* states that require a leader, but not that all acknowledge it */
+        uint64_t unsure;  /* from which a path leaves the bounds */
+        int ticks_max;    /* the longest recovery */
+        int bound_ticks;  /* what L1 (recovery) allows for it */
     } liveness;
     bool violated;
     struct explore_path path; /* if violated */

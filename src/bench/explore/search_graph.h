@@ -23,9 +23,8 @@ enum {
 /* Bits of `flags` in a successor and in its facts. */
 enum {
     STATE_LEADERLESS = 1, /* a leader is required and missing */
-    STATE_AGREED = 2,     /* a leader is required and there */
-    STATE_ONE_WAY = 4,    /* with either: a link is cut one way, so not all must acknowledge it */
-    STATE_LEAVES = 8,     /* a fault-free move leads beyond the bounds */
+    STATE_ONE_WAY = 2,    /* one is required, but with a link cut one way not all must know it */
+    STATE_LEAVES = 4,     /* a fault-free move leads beyond the bounds */
 };
 
 /* A fault-free move. */

@@ -63,9 +63,7 @@ static bool push(struct search *self, uint32_t place, uint32_t state, uint32_t c
     const uint8_t flags = facts_of(self, state)->flags;
     const uint32_t result = ((flags & STATE_LEADERLESS) != 0 ? UNSTABLE : 0) |
                             ((flags & STATE_LEAVES) != 0 ? CAN_LEAVE : 0);
-    /* The fields are state, caller, low, result and edge: so far it is known to reach only
-     * itself. */
-    *frame_at(self, place) = (struct stacked){ state, caller, place, result, 0 };
+    *frame_at(self, place) = (struct stacked){ state, caller, .low = place, .result = result };
     return true;
 }
 
@@ -147,16 +145,11 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
                              struct livelock *out) {
     uint32_t slowest = STATE_NONE;
     int excess = 0, tightest = 0;
-    /* no_quorum counts the states that need no leader until another fault happens: all but those
-     * that have one or can come to miss one. */
-    stats->no_quorum = self->stats.states;
 
     for (uint32_t state = 0; state < self->taken[ARRAY_FINGERPRINTS]; state++) {
         const struct state_facts *facts = facts_of(self, state);
         const uint32_t word = *word_of(self, state);
         stats->one_way += (facts->flags & STATE_ONE_WAY) != 0;
-        stats->leaderless += (facts->flags & STATE_LEADERLESS) != 0;
-        stats->no_quorum -= (word & UNSTABLE) != 0 || (facts->flags & STATE_AGREED) != 0;
         if ((word & UNSTABLE) == 0)
             continue;
 

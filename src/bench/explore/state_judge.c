@@ -181,7 +181,7 @@ bool state_judge_move(struct judge_safety *judge, struct explore_state *state,
 
     remember(judge, state);
     for (int i = 0; i < found.count; i++) {
-        if ((state->config->properties >> found.v[i].property & 1) == 0)
+        if (!explore_judges(state->config, found.v[i].property))
             continue;
         if (!property_applies(found.v[i].property, &subject_builtin, state->config->elect.policy))
             continue;

@@ -21,7 +21,7 @@ static void add(struct successors *out, uint32_t state, int ticks) {
     memcpy(out->states + out->used, &state, sizeof state);
     successors_add(out, (struct successor){ .bytes = sizeof state,
                                             .ticks = (uint8_t)ticks,
-                                            .flags = leaderless ? STATE_LEADERLESS : STATE_AGREED,
+                                            .flags = leaderless ? STATE_LEADERLESS : 0,
                                             .bound_ticks = graph.bound_ticks });
 }
 

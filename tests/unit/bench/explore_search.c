@@ -1,5 +1,6 @@
 /* The search of the built-in election: exact counts on tiny rings, the same verdicts without
- * reductions, and what L1 requires.  tests/oracles/prove checks larger rings and their counterexamples. */
+ * reductions, and what L1 requires.  tests/oracles/prove checks larger rings and their
+ * counterexamples. */
 #include "bench/explore/config.h"
 #include "bench/explore/explore_state.h"
 #include "bench/explore/moves.h"
@@ -65,8 +66,7 @@ TEST(three_threads_judge_liveness_like_one) {
     limits.jobs = 3;
     run(setup, &other);
     assert_int_equal(result.stats.states, other.stats.states);
-    assert_int_equal(result.liveness.leaderless, other.liveness.leaderless);
-    assert_int_equal(result.liveness.no_quorum, other.liveness.no_quorum);
+    assert_int_equal(result.liveness.unsure, other.liveness.unsure);
     assert_int_equal(result.liveness.ticks_max, other.liveness.ticks_max);
 }
 
