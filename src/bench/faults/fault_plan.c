@@ -90,7 +90,6 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
     self->aimed = options;
     self->nodes_min = options->nodes_min;
     self->programs = options->programs;
-    self->max_downtime_us = options->max_downtime_us;
     self->calm_us = TIME_NEVER;
     self->end_us = TIME_NEVER;
 
@@ -223,7 +222,7 @@ struct trace_header plan_header(const struct fault_plan *self, const char *progr
         header.programs = *self->programs;
     }
 
-    header.max_downtime_us = self->max_downtime_us;
+    header.max_downtime_us = self->aimed->max_downtime_us;
     memcpy(header.ring, self->ring, sizeof header.ring);
     return header;
 }

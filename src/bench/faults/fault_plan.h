@@ -42,7 +42,6 @@ struct fault_plan {
     bool as_done; /* the commands as they were carried out: none is aimed, and none is added */
     int64_t calm_us, end_us;
     const struct programs *programs;  /* borrowed; NULL: the built-in election */
-    int64_t max_downtime_us;          /* 0: any */
     const struct plan_options *aimed; /* borrowed */
     struct aimed_part part;
     bool leaves_faults; /* its cures repair neither cuts nor crashes */

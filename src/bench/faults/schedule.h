@@ -21,7 +21,7 @@
 #include "core/scenario/faults.h"
 
 /* Whom a fault strikes, as far as that decides which faults may overlap. */
-enum fault_victim { VICTIM_LEADER, VICTIM_OTHER, VICTIM_MOST, VICTIM_STORE, VICTIM_COUNT };
+enum fault_victim { VICTIM_LEADER, VICTIM_OTHER, VICTIM_MOST, VICTIM_STORE };
 
 /* Symbol, its words in a scenario, its victim, and its weight in an episode.  The last two have
  * no words, and are known only in a turn: the node whose step it has waited for, and the other

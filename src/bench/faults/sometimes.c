@@ -9,7 +9,7 @@
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 
-#define X(symbol, name, policies, help) { #name, help, policies },
+#define X(symbol, policies, help) { help, policies },
 const struct sometimes_row sometimes_table[SOMETIMES_COUNT] = { SOMETIMES(X) };
 #undef X
 

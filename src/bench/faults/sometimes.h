@@ -17,51 +17,38 @@ enum {
     BY_ALL = BY_QUORUM | 1 << QUORUM_NONE,
 };
 
-/* symbol, name, policies that can show it, what it says */
+/* symbol, policies that can show it, what it says */
 #define SOMETIMES(X)                                                                               \
-    X(NODE_DOWN, leader_elected_with_a_node_down, BY_ALL, "a leader was elected with a node down") \
-    X(MINORITY, minority_leader_lost_lease, BY_QUORUM,                                             \
-      "the lease of a leader in a minority partition expired")                                     \
-    X(HALF_CONNECTED, leader_kept_in_a_half_connected_ring, BY_QUORUM,                             \
-      "a leader was kept although some links worked one way only")                                 \
-    X(TWO_CANDIDATES, two_candidates_at_once, BY_QUORUM, "two nodes were candidates at once")      \
-    X(TWO_ROLES, two_leader_roles, BY_QUORUM,                                                      \
+    X(NODE_DOWN, BY_ALL, "a leader was elected with a node down")                                  \
+    X(MINORITY, BY_QUORUM, "the lease of a leader in a minority partition expired")                \
+    X(HALF_CONNECTED, BY_QUORUM, "a leader was kept although some links worked one way only")      \
+    X(TWO_CANDIDATES, BY_QUORUM, "two nodes were candidates at once")                              \
+    X(TWO_ROLES, BY_QUORUM,                                                                        \
       "a node got a lease before the old leader noticed that its own had expired")                 \
-    X(RETURNED_UNUSED, returned_message_discarded, BY_QUORUM,                                      \
-      "a message returned to its sender and had no effect")                                        \
-    X(EXTINCT, worse_candidate_discarded, BY_ALL, "a better node discarded a worse candidate")     \
-    X(NEVER_LED, candidate_never_led, BY_QUORUM, "a candidate gave up without a quorum")           \
-    X(TERM_NEEDED, higher_term_needed, BY_QUORUM,                                                  \
-      "a node that was free to vote asked for a higher term")                                      \
-    X(BARE_QUORUM, lease_on_a_bare_quorum, BY_QUORUM,                                              \
-      "a lease rested on the votes of just a quorum, not of all")                                  \
-    X(LIST_QUEUED, membership_queued_a_change, BY_ACTIVE,                                          \
-      "a change of the membership had to wait")                                                    \
-    X(LIST_EMPTY, membership_was_empty, BY_ACTIVE, "the membership was empty")                     \
-    X(LIST_JOIN, revived_node_joined_membership, BY_ACTIVE,                                        \
-      "a revived node rejoined the membership")                                                    \
-    X(ALL_DOWN, all_nodes_down, BY_QUORUM, "all nodes were down at once")                          \
-    X(LATE_WRITE, late_write_refused, BY_QUORUM, "the resource refused a late write")              \
-    X(BEFORE_WRITE, leader_paused_before_write, BY_QUORUM,                                         \
-      "a leader paused between checking its lease and writing")                                    \
-    X(RESUMED_LATE, leader_resumed_without_lease, BY_QUORUM,                                       \
-      "a paused leader resumed after its lease had expired")                                       \
-    X(RESIGNED, leader_resigned, BY_ALL, "a leader resigned and released its voters")              \
-    X(LATE_RELEASE, release_of_an_earlier_term, BY_QUORUM,                                         \
-      "a late resignation did not end a vote of a later term")                                     \
-    X(DUPLICATE, duplicate_delivered, BY_ALL, "both copies of a message were delivered")           \
-    X(OVERTAKEN, message_overtaken, BY_QUORUM, "a message was delivered after a later one")        \
-    X(LOST, message_lost, BY_QUORUM, "a link lost a message")                                      \
-    X(LOST_ON_CUT, message_lost_on_a_cut, BY_QUORUM,                                               \
-      "a message was lost to a partition or a cut link")                                           \
-    X(SKIPPED_LIVE, running_node_skipped, BY_QUORUM,                                               \
-      "a running node was skipped because it did not answer")                                      \
-    X(SUPERSEDED, message_superseded, BY_QUORUM, "a newer message replaced one still waiting")     \
-    X(FAST_AND_SLOW, lease_under_fast_and_slow_clocks, BY_ALL,                                     \
-      "a lease was granted while one clock ran fast and another slow")
+    X(RETURNED_UNUSED, BY_QUORUM, "a message returned to its sender and had no effect")            \
+    X(EXTINCT, BY_ALL, "a better node discarded a worse candidate")                                \
+    X(NEVER_LED, BY_QUORUM, "a candidate gave up without a quorum")                                \
+    X(TERM_NEEDED, BY_QUORUM, "a node that was free to vote asked for a higher term")              \
+    X(BARE_QUORUM, BY_QUORUM, "a lease rested on the votes of just a quorum, not of all")          \
+    X(LIST_QUEUED, BY_ACTIVE, "a change of the membership had to wait")                            \
+    X(LIST_EMPTY, BY_ACTIVE, "the membership was empty")                                           \
+    X(LIST_JOIN, BY_ACTIVE, "a revived node rejoined the membership")                              \
+    X(ALL_DOWN, BY_QUORUM, "all nodes were down at once")                                          \
+    X(LATE_WRITE, BY_QUORUM, "the resource refused a late write")                                  \
+    X(BEFORE_WRITE, BY_QUORUM, "a leader paused between checking its lease and writing")           \
+    X(RESUMED_LATE, BY_QUORUM, "a paused leader resumed after its lease had expired")              \
+    X(RESIGNED, BY_ALL, "a leader resigned and released its voters")                               \
+    X(LATE_RELEASE, BY_QUORUM, "a late resignation did not end a vote of a later term")            \
+    X(DUPLICATE, BY_ALL, "both copies of a message were delivered")                                \
+    X(OVERTAKEN, BY_QUORUM, "a message was delivered after a later one")                           \
+    X(LOST, BY_QUORUM, "a link lost a message")                                                    \
+    X(LOST_ON_CUT, BY_QUORUM, "a message was lost to a partition or a cut link")                   \
+    X(SKIPPED_LIVE, BY_QUORUM, "a running node was skipped because it did not answer")             \
+    X(SUPERSEDED, BY_QUORUM, "a newer message replaced one still waiting")                         \
+    X(FAST_AND_SLOW, BY_ALL, "a lease was granted while one clock ran fast and another slow")
 
 enum sometimes_kind {
-#define X(symbol, name, policies, help) SOMETIMES_##symbol,
+#define X(symbol, policies, help) SOMETIMES_##symbol,
     SOMETIMES(X)
 #undef X
     SOMETIMES_COUNT
@@ -69,7 +56,7 @@ enum sometimes_kind {
 _Static_assert(SOMETIMES_COUNT <= 64, "`seen` has a bit for each");
 
 extern const struct sometimes_row {
-    const char *name, *help;
+    const char *help;
     int policies;
 } sometimes_table[SOMETIMES_COUNT];
 
