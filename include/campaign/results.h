@@ -123,6 +123,8 @@ void results_free(struct results *self);
 
 /* Returns a copy that lasts as long as the results, or "" without memory. */
 const char *results_copy(struct results *self, const char *string);
+/* Likewise the command that has made the results, with these changes. */
+const char *results_command(struct results *self, const struct line_changes *changes);
 
 /* Adds an entry that has passed and measured nothing.  Returns NULL without memory. */
 struct entry *results_add(struct results *self, const char *name, const char *group);

@@ -39,10 +39,8 @@ int reporter_open(struct reporter *self, const struct results_kind *kind,
     if (refusal != EXIT_HOLDS)
         return refusal;
 
-    struct text command = text_local(COMMAND_LINE_BYTES);
-    command_line_repeat(&report->line, &(struct line_changes){ 0 }, &command);
-    self->results.command = results_copy(&self->results, command.data);
     self->results.line = &self->request.report.line;
+    self->results.command = results_command(&self->results, &(struct line_changes){ 0 });
     if (request->shard.count > 0)
         self->results.shard = request->shard;
     return EXIT_HOLDS;

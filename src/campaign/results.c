@@ -63,6 +63,12 @@ const char *results_copy(struct results *self, const char *string) {
     return copy != NULL ? memcpy(copy, string, bytes) : "";
 }
 
+const char *results_command(struct results *self, const struct line_changes *changes) {
+    struct text command = text_local(COMMAND_LINE_BYTES);
+    command_line_repeat(self->line, changes, &command);
+    return results_copy(self, command.data);
+}
+
 bool results_next_line(const char **lines, struct text *line) {
     if (**lines == '\0')
         return false;

@@ -28,13 +28,9 @@ static inline bool survey_fault_is_baseline(const struct fault_form *self) {
     return self->survey->course == COURSE_NO_FAULT;
 }
 
-/* Does something end it?  A clock step or a switchover needs no repair. */
-static inline bool survey_fault_is_repaired(const struct fault_form *self) {
-    return survey_fault_repair(self)[0] != '\0';
-}
-/* Is it repaired, or does it end by itself? */
+/* Is it repaired, or does it end by itself?  A clock step or a switchover does neither. */
 static inline bool survey_fault_ends(const struct fault_form *self) {
-    return survey_fault_is_repaired(self) || self->survey->course == COURSE_ROLLING;
+    return survey_fault_repair(self)[0] != '\0' || self->survey->course == COURSE_ROLLING;
 }
 
 /* Returns the fault of this name for the subject of the header, or NULL if that has none. */

@@ -18,10 +18,22 @@
 #include "campaign/run.h"
 #include "core/base/range.h"
 #include "core/base/text.h"
+#include "core/base/time.h"
 #include "core/scenario/setting.h"
 
 /* In the order of the words of --only. Real clusters have only SEARCH_RANDOM. */
 enum test_search { SEARCH_SCENARIOS, SEARCH_RANDOM, SEARCH_MODEL, TEST_SEARCHES };
+
+/* Their names, which are the groups of their entries. */
+#define SCENARIOS_GROUP "scenarios"
+#define RANDOM_GROUP "random faults"
+#define MODEL_GROUP "model check"
+
+enum { TEST_USUAL_NODES = 3 };
+
+/* How soon programs must have a leader after the faults, unless --recover says.  It allows ten
+ * elections of a program whose timeout is two or three seconds. */
+#define TEST_RECOVER_US (30 * US_PER_S)
 
 /* The bounds that the user has set for the model checker. */
 struct model_request;
@@ -47,7 +59,7 @@ struct test_request {
 };
 
 /* symbol, key in JSON, and how shards add up */
-#define RANDOM_TOTALS(X)                                                                           \
+#define TEST_TOTALS(X)                                                                             \
     X(RANDOM_RUNS, "random_runs", SUM)                                                             \
     X(LASTING_RUNS, "lasting_runs", SUM) /* of those */                                            \
     X(TAKEOVER_RUNS, "takeover_runs", SUM)                                                         \
@@ -61,10 +73,7 @@ struct test_request {
     X(SITUATIONS, "situation_bits", BITS)    /* that were seen, or cannot occur */                 \
     X(REQUIRED, "required_bits", BITS)       /* as run_spec.required */                            \
     X(WAIVED, "waived_bits", BITS)           /* as survival.waived */                              \
-    X(TWO_LEADERS, "two_leaders_bits", BITS) /* the subject's properties that forbid them */
-
-/* Those of search_clusters(). */
-#define CLUSTER_TOTALS(X)                                                                          \
+    X(TWO_LEADERS, "two_leaders_bits", BITS) /* the subject's properties that forbid them */       \
     X(CLUSTER_RUNS, "cluster_runs", SUM)                                                           \
     X(CLUSTERS_PASSED, "clusters_passed", SUM)                                                     \
     X(CLUSTERS_FAILED, "clusters_failed", SUM)                                                     \
@@ -78,12 +87,8 @@ struct test_request {
     X(STORES_SPLIT, "stores_with_split_brain", SUM)                                                \
     X(APPS_EXITING, "apps_with_exits", SUM)                                                        \
     X(APP_OUTAGE_US, "longest_app_outage_us", MAXIMUM)                                             \
-    X(CLUSTERS_NEEDED, "clusters_needed", MAXIMUM) /* so many must pass */
-
-/* Those of search_model(). */
-#define MODEL_TOTALS(X) X(MODEL_STATES, "model_states", SUM)
-
-#define TEST_TOTALS(X) RANDOM_TOTALS(X) CLUSTER_TOTALS(X) MODEL_TOTALS(X)
+    X(CLUSTERS_NEEDED, "clusters_needed", MAXIMUM) /* so many must pass */                         \
+    X(MODEL_STATES, "model_states", SUM)
 
 enum { TEST_RUNS_LEAST = 20 }; /* fewer random runs show too little */
 
@@ -91,5 +96,25 @@ enum test_total {
 #define X(symbol, ...) TOTAL_##symbol,
     TEST_TOTALS(X)
 #undef X
-    TEST_TOTAL_COUNT
 };
+
+static inline bool test_has_search(const struct test_request *request, enum test_search search) {
+    return (request->searches >> search & 1) != 0;
+}
+
+/* Returns how many seeds were given, or CAMPAIGN_ENDLESS. */
+uint64_t test_seed_count(const struct test_request *request);
+
+int64_t test_recover_us(const struct test_request *request);
+
+/* Has a failure, an error or a signal ended the test? */
+bool test_is_over(const struct results *results);
+
+/* Does a run say nothing about the nodes?  A signal may have reached the programs, too, and then
+ * it is no mistake that they end. */
+bool test_run_is_void(const struct run_result *result);
+
+/* Gives the entry the command that makes only this search, with one seed.  `setting` is for a
+ * further --set, or NULL. */
+void test_add_repeat(struct results *results, struct entry *entry, const char *search,
+                     uint64_t seed, const char *setting);

@@ -245,9 +245,7 @@ static void add_repetition(struct results *results, const struct survey_row *row
         .with = { { "only", row->plan.fault->name }, { needs_length ? "set" : NULL, length } },
     };
 
-    struct text command = text_local(COMMAND_LINE_BYTES);
-    command_line_repeat(results->line, &changes, &command);
-    entry->repeat = results_copy(results, command.data);
+    entry->repeat = results_command(results, &changes);
 }
 
 /* The last line is to show the failure that the conclusion tells of, if that is kept. */

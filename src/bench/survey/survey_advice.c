@@ -26,10 +26,6 @@ enum { EXITS_NOTABLE = 3 };
 #define LEASE_ADVICE "give the lock a lease, and let the waiting copies ask for it again"
 #define TIMEOUT_ADVICE "give the client a timeout below the lease"
 
-static struct short_text seconds(int64_t us) {
-    return summary_time(us);
-}
-
 static void advise(struct advice *out, const char *remedy) {
     text_addf(&out->remedies, "%s\n", remedy);
 }
@@ -89,7 +85,7 @@ static struct advice_wait wait_behind(const struct service_trial *trial, struct 
 
 static void add_wait(struct advice_wait wait, struct advice *out) {
     text_addf(&out->remarks, "%s %s %s for an answer from the store\n", node_name(wait.node),
-              wait.goes_on ? "has waited" : "waited", seconds(wait.length_us).data);
+              wait.goes_on ? "has waited" : "waited", summary_time(wait.length_us).data);
 }
 
 /* ---- failures ---- */
@@ -137,7 +133,7 @@ static void describe_split_brain(const struct service_trial *trial, struct advic
         work_describe_overlap(work, overlap, &out->reason);
     else
         text_addf(&out->reason, "copies worked at once %u times, for %s in all",
-                  (unsigned)work->overlap_count, seconds(cost.split_us).data);
+                  (unsigned)work->overlap_count, summary_time(cost.split_us).data);
 
     if (overlap->from_us < trial->began_us[TRIAL_FAULT]) {
         text_add(&out->reason, ", before any fault");
@@ -155,7 +151,7 @@ static void describe_split_brain(const struct service_trial *trial, struct advic
 static void describe_no_failover(const struct service_trial *trial, struct advice *out) {
     const uint8_t old = trial->failover.old_holder;
     text_addf(&out->reason, "no copy took over from %s within %s", node_name(old),
-              seconds(trial_stage_us(trial, TRIAL_FAULT)).data);
+              summary_time(trial_stage_us(trial, TRIAL_FAULT)).data);
 
     if (set_has(trial->work.awake, old)) {
         text_addf(&out->remarks, "%s had not exited after SIGTERM\n", node_name(old));
@@ -177,7 +173,7 @@ static void describe_nobody(const struct service_trial *trial, struct advice *ou
     const struct advice_wait wait =
         wait_within(trial, set_all(NODES_MAX), measured_us(trial), measured_us(trial));
     text_addf(&out->reason, "no copy worked at the end, %s after the repair",
-              seconds(trial_stage_us(trial, TRIAL_RECOVERY)).data);
+              summary_time(trial_stage_us(trial, TRIAL_RECOVERY)).data);
 
     if (wait.node != NODE_NONE) {
         add_wait(wait, out);
@@ -202,13 +198,14 @@ static void describe_no_successor(const struct service_trial *trial, struct advi
     }
 
     text_addf(&out->reason, "no copy took over within %s when %s was crashed in the last step",
-              seconds(trial_stage_us(trial, TRIAL_LAST_STEP)).data, node_name(step->old_holder));
+              summary_time(trial_stage_us(trial, TRIAL_LAST_STEP)).data,
+              node_name(step->old_holder));
 
     if (trial->known_us > 0)
         text_addf(
             &out->remarks,
             "earlier takeovers took at most %s, so the waiting copies seem to compete no longer\n",
-            seconds(trial->known_us).data);
+            summary_time(trial->known_us).data);
     else if (!trial->is_store_wiped)
         advise(out, LEASE_ADVICE);
 
@@ -223,9 +220,9 @@ static void describe_two_successors(const struct service_trial *trial, struct ad
 static void describe_long_outage(const struct service_trial *trial, struct advice *out) {
     const struct advice_wait wait = wait_behind(trial, trial->outage);
     text_addf(&out->reason, "no copy worked for %s%s, and --max-downtime is %s",
-              seconds(trial->outage.length_us).data,
+              summary_time(trial->outage.length_us).data,
               trial->outage.from_us == trial->store_away_us ? " after the store was back" : "",
-              seconds(trial->times->max_downtime_us).data);
+              summary_time(trial->times->max_downtime_us).data);
 
     if (wait.node != NODE_NONE) {
         add_wait(wait, out);
@@ -253,7 +250,7 @@ static void add_little_proof(const struct service_trial *trial, struct advice *o
     if (!lacks_store_failover && tested_us <= takeover_us) {
         text_addf(&out->remarks, "this proves little: %s %s, but a takeover can take %s\n",
                   course == COURSE_BRIEF ? "the service was watched for" : "the fault lasted",
-                  seconds(tested_us).data, seconds(takeover_us).data);
+                  summary_time(tested_us).data, summary_time(takeover_us).data);
         text_addf(&out->remedies, "give --set fault-time=%s\n",
                   short_duration(trial_outlast_us(takeover_us)).data);
     } else if (lacks_store_failover || !goes_by_lease) {
@@ -261,7 +258,7 @@ static void add_little_proof(const struct service_trial *trial, struct advice *o
                   "%s in the %s of the fault, so this proves little about a longer one (--set "
                   "fault-time)\n",
                   lacks_store_failover ? "the store got no new leader" : "no copy took over",
-                  seconds(lasted_us).data);
+                  summary_time(lasted_us).data);
     }
 }
 
@@ -272,7 +269,7 @@ static void add_slow_return(const struct service_trial *trial, struct work_gap o
         return;
 
     text_addf(&out->remarks, "the downtime outlasted the fault by %s\n",
-              seconds(outage.from_us + outage.length_us - repaired_us(trial)).data);
+              summary_time(outage.from_us + outage.length_us - repaired_us(trial)).data);
     add_wait(wait, out);
     advise(out, "give the client a timeout, since TCP tries less and less often");
 }
@@ -361,5 +358,5 @@ void advice_describe(const struct service_trial *trial, struct advice *out) {
 
     if (trial->is_store_killed)
         text_addf(&out->remarks, "the store had not stopped %s after SIGTERM, and was killed\n",
-                  seconds(trial_stage_us(trial, TRIAL_FAULT)).data);
+                  summary_time(trial_stage_us(trial, TRIAL_FAULT)).data);
 }

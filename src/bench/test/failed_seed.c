@@ -6,7 +6,7 @@
 
 #include "bench/faults/fault_plan.h"
 #include "bench/test/scenarios.h"
-#include "bench/test/simulated.h"
+#include "bench/test/search.h"
 #include "bench/test/trial.h"
 #include "bench/test/trial_shrink.h"
 #include "campaign/campaign.h"
@@ -69,8 +69,7 @@ static void rerun_free(struct rerun *self) {
 
 static bool fails_alike(const struct failed_seed *self, const struct rerun *rerun) {
     const struct campaign_run *run = rerun->run;
-    return run != NULL && run->result.cause == CAUSE_VIOLATION &&
-           !simulated_is_void(&run->result) &&
+    return run != NULL && run->result.cause == CAUSE_VIOLATION && !test_run_is_void(&run->result) &&
            run->result.failure[0].event.property == self->trial->violation.property;
 }
 
@@ -157,7 +156,7 @@ static struct entry *add_entry(const struct failed_seed *self, const struct camp
 
     const bool is_lasting =
         self->request->lasting == LASTING_YES && self->plan->aimed->leaves_faults;
-    simulated_add_repeat(results, entry, "random", entry->seed, is_lasting ? "lasting=only" : NULL);
+    test_add_repeat(results, entry, "random", entry->seed, is_lasting ? "lasting=only" : NULL);
     return entry;
 }
 

@@ -7,8 +7,6 @@
 #include "campaign/campaign.h"
 #include "campaign/reporter.h"
 
-#define RANDOM_GROUP "random faults"
-
 /* All is borrowed. */
 struct failed_seed {
     const struct test_request *request;

@@ -5,7 +5,7 @@
 #include "bench/faults/fault_plan.h"
 #include "bench/faults/moments.h"
 #include "bench/faults/schedule_draw.h"
-#include "bench/test/simulated.h"
+#include "bench/test/search.h"
 #include "campaign/run.h"
 #include "core/base/node.h"
 #include "core/base/text.h"

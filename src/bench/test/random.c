@@ -11,7 +11,6 @@
 #include "bench/test/failed_seed.h"
 #include "bench/test/profile.h"
 #include "bench/test/search.h"
-#include "bench/test/simulated.h"
 #include "bench/test/trial.h"
 #include "campaign/campaign.h"
 #include "campaign/reporter.h"
@@ -95,7 +94,7 @@ static bool wants(const struct campaign *campaign, const struct campaign_run *ru
     const struct random_search *self = ((const struct seed_series *)campaign->context)->search;
     (void)run;
     return self->failure == NULL && !must_start_over(self) &&
-           !simulated_is_over(&self->reporter->results);
+           !test_is_over(&self->reporter->results);
 }
 
 static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
@@ -122,7 +121,7 @@ static void play(const struct campaign *campaign, struct campaign_run *run) {
 static void take(struct campaign *campaign, struct campaign_run *run) {
     struct random_search *self = ((struct seed_series *)campaign->context)->search;
     const struct seed_run *own = run->own;
-    if (simulated_is_void(&run->result))
+    if (test_run_is_void(&run->result))
         return;
 
     if (own->trial.has_failed)
@@ -159,8 +158,7 @@ static void rewind_series(struct random_search *self, struct seed_series *out) {
 
     out->campaign = (struct campaign){
         .context = out,
-        .count =
-            request->has_seeds ? request->seeds.last - request->seeds.first + 1 : CAMPAIGN_ENDLESS,
+        .count = test_seed_count(request),
         .own_bytes = sizeof(struct seed_run),
         .mode = request->limits.jobs == 1 ? PLAY_IN_TURN : PLAY_ON_THREADS,
         .next = next,
@@ -251,7 +249,7 @@ bool random_search_play(struct random_search *self) {
     struct campaign_run *failure = play_due_rounds(self);
     if (failure != NULL)
         settle_failure(self, failure);
-    if (must_start_over(self) && !simulated_is_over(&self->reporter->results))
+    if (must_start_over(self) && !test_is_over(&self->reporter->results))
         start_over(self, failure);
 
     campaign_run_release(failure);
@@ -278,12 +276,12 @@ static void measure_profile(struct random_search *self, struct plan_options *opt
     }
 
     text_copy(run->name, sizeof run->name, "first run");
-    const bool has_failed = run->result.property == PROPERTY_N1 && !simulated_is_void(&run->result);
+    const bool has_failed = run->result.property == PROPERTY_N1 && !test_run_is_void(&run->result);
     struct entry *entry = has_failed || run->result.cause == CAUSE_ERROR
                               ? run_entry_add(results, run, RANDOM_GROUP)
                               : NULL;
     if (entry != NULL && has_failed) {
-        simulated_add_repeat(results, entry, "random", self->request->seeds.first, NULL);
+        test_add_repeat(results, entry, "random", self->request->seeds.first, NULL);
         reporter_take(self->reporter, entry, run);
     }
 
@@ -308,7 +306,7 @@ static void prepare_programs(struct random_search *self, struct plan_options *op
     const struct test_request *request = self->request;
     self->programs = request->settings->programs;
     self->programs.is_recover_assumed = self->programs.recover_us == 0;
-    self->programs.recover_us = simulated_recover_us(request);
+    self->programs.recover_us = test_recover_us(request);
 
     options->programs = &self->programs;
     options->policy = QUORUM_MAJORITY; /* which survives every kind of fault */

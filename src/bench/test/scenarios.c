@@ -4,7 +4,6 @@
 #include <stdlib.h>
 
 #include "bench/test/search.h"
-#include "bench/test/simulated.h"
 #include "campaign/campaign.h"
 #include "campaign/reporter.h"
 #include "campaign/results.h"
@@ -91,7 +90,7 @@ static const char *fit(const struct test_request *request, struct scenario *scen
 
     scenario->demand_count = 0;
     for (int i = 0; i < scenario->count; i++)
-        relax(&scenario->line[i], simulated_recover_us(request));
+        relax(&scenario->line[i], test_recover_us(request));
     return NULL;
 }
 
@@ -100,7 +99,7 @@ static const char *fit(const struct test_request *request, struct scenario *scen
 static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
     struct scenario_search *self = campaign->context;
     struct results *results = &self->reporter->results;
-    if (run->place.position >= campaign->count || simulated_is_over(results))
+    if (run->place.position >= campaign->count || test_is_over(results))
         return NEXT_NONE;
 
     const char *name = names[run->place.position];
@@ -144,7 +143,7 @@ static void skip(struct results *results, const struct campaign_run *run, const 
 static void take(struct campaign *campaign, struct campaign_run *run) {
     const struct scenario_search *self = campaign->context;
     struct results *results = &self->reporter->results;
-    if (simulated_is_void(&run->result))
+    if (test_run_is_void(&run->result))
         return;
 
     if (self->why_skipped != NULL || run->result.cause == CAUSE_UNPLAYABLE) {
@@ -159,7 +158,7 @@ static void take(struct campaign *campaign, struct campaign_run *run) {
 
     const bool has_failed = entry->exit == EXIT_VIOLATED;
     if (has_failed)
-        simulated_add_repeat(results, entry, "scenarios", entry->seed, NULL);
+        test_add_repeat(results, entry, "scenarios", entry->seed, NULL);
 
     reporter_take(self->reporter, entry,
                   has_failed || self->reporter->request.keep != NULL ? run : NULL);
@@ -185,7 +184,7 @@ void scenario_search_end(const struct scenario_search *self) {
 
     /* Beside endless seeds, the number of their runs decides whether the time was enough. */
     if (campaign.unplayed > 0 && !self->request->has_seeds &&
-        (self->request->searches >> SEARCH_RANDOM & 1) != 0) {
+        test_has_search(self->request, SEARCH_RANDOM)) {
         results_add_lines(results, &results->notes, "some scenarios: the test ended before them");
         campaign.unplayed = 0;
     }

@@ -8,8 +8,6 @@
 #include "campaign/reporter.h"
 #include "core/scenario/scenario.h"
 
-#define SCENARIOS_GROUP "scenarios"
-
 enum { TEST_SCENARIO_COUNT = 6 };
 
 /* Set the first two.  It must not move. */

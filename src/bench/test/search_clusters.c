@@ -11,9 +11,7 @@
 #include "bench/faults/schedule_script.h"
 #include "bench/faults/shrinker.h"
 #include "bench/test/cluster_trial.h"
-#include "bench/test/failed_seed.h"
 #include "bench/test/search.h"
-#include "bench/test/simulated.h"
 #include "campaign/campaign.h"
 #include "campaign/reporter.h"
 #include "campaign/results.h"
@@ -221,7 +219,7 @@ static void report_failure(struct cluster_search *self) {
 
     entry->remarks = results_copy(results, remarks.data);
     entry->reason = reason_of(results, self->shown);
-    simulated_add_repeat(results, entry, "random", entry->seed, NULL);
+    test_add_repeat(results, entry, "random", entry->seed, NULL);
     hand_in(self, entry, self->shown);
 }
 
@@ -402,8 +400,7 @@ static void play_campaign(struct cluster_search *self) {
     const struct test_request *request = self->request;
     struct campaign campaign = {
         .context = self,
-        .count =
-            request->has_seeds ? request->seeds.last - request->seeds.first + 1 : CAMPAIGN_ENDLESS,
+        .count = test_seed_count(request),
         .own_bytes = sizeof(struct cluster_run),
         .mode = PLAY_IN_WORKERS,
         .takes_any_order = true,

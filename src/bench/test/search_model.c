@@ -22,9 +22,6 @@
 #include "runtime/session/setup.h"
 #include "runtime/threads/waiting.h"
 
-#define GROUP "model check"
-
-enum { USUAL_NODES = 3 };
 enum { TURN_STATES_LEAST = 100000, TURN_GROWTH = 4, TURN_STATES_MOST = 25600000 };
 
 /* Most rules are needed only after certain faults.  If one is broken and the user has chosen no
@@ -55,8 +52,8 @@ struct number_range search_model_nodes(const struct test_request *request) {
     if (is_alone(request) && request->has_nodes)
         return nodes;
 
-    if (nodes.first < USUAL_NODES && nodes.last >= USUAL_NODES)
-        nodes.first = USUAL_NODES;
+    if (nodes.first < TEST_USUAL_NODES && nodes.last >= TEST_USUAL_NODES)
+        nodes.first = TEST_USUAL_NODES;
     if (is_alone(request))
         nodes.last = nodes.first;
     else if (nodes.last > EXPLORE_NODES_MAX)
@@ -81,7 +78,7 @@ static enum campaign_next next(struct campaign *campaign, struct campaign_run *r
     ENSURE(is_valid);
 
     run->spec.header.engine = ENGINE_CHECK;
-    text_format(run->name, sizeof run->name, GROUP ", %d nodes", settings.nodes);
+    text_format(run->name, sizeof run->name, MODEL_GROUP ", %d nodes", settings.nodes);
     return NEXT_RUN;
 }
 
@@ -130,7 +127,7 @@ static enum err run_checks(const struct model_search *self, struct campaign_run 
         if (chooses_faults) {
             memcpy(config->bound, faults_for_rules[i], sizeof config->bound);
             config->liveness =
-                config->elect.policy != QUORUM_NONE && (config->properties >> PROPERTY_L1 & 1) != 0;
+                config->elect.policy != QUORUM_NONE && explore_judges(config, PROPERTY_L1);
         }
 
         const enum err err = check_run(check, info);
@@ -151,8 +148,7 @@ static bool forbids_pass(const struct model_search *self, const struct check *ch
         return check->outcome != CHECK_HOLDS;
 
     return check->outcome == CHECK_STOPPED && self->progress->sizes_done == 0 &&
-           self->request->limits.shard.index <= 1 &&
-           (self->request->searches >> SEARCH_RANDOM & 1) == 0;
+           self->request->limits.shard.index <= 1 && !test_has_search(self->request, SEARCH_RANDOM);
 }
 
 static void play(const struct campaign *campaign, struct campaign_run *run) {
@@ -195,9 +191,7 @@ static const char *repeat_command(const struct model_search *self, const struct 
                   { is_alone(self->request) ? NULL : "set", states } },
     };
 
-    struct text command = text_local(COMMAND_LINE_BYTES);
-    command_line_repeat(results->line, &changes, &command);
-    return results_copy(results, command.data);
+    return results_command(results, &changes);
 }
 
 /* A later turn with as many nodes takes over the entry of the earlier one. */
@@ -206,7 +200,7 @@ static void update_entry(const struct model_search *self, struct campaign_run *r
     struct results *results = &self->reporter->results;
     struct model_progress *progress = self->progress;
     if (progress->entry == NULL)
-        progress->entry = results_add(results, run->name, GROUP);
+        progress->entry = results_add(results, run->name, MODEL_GROUP);
 
     struct entry *entry = progress->entry;
     if (entry == NULL)
@@ -222,7 +216,7 @@ static void update_entry(const struct model_search *self, struct campaign_run *r
     if (entry->exit == EXIT_VIOLATED)
         entry->repeat = repeat_command(self, check);
     if (entry->is_skipped)
-        results_add_lines(results, &results->notes, text_temp(GROUP ": %s", entry->reason));
+        results_add_lines(results, &results->notes, text_temp(MODEL_GROUP ": %s", entry->reason));
 
     results->total[TOTAL_MODEL_STATES] += (int64_t)check->stats.states - (int64_t)progress->states;
     progress->states = check->stats.states;
@@ -249,7 +243,7 @@ static void take(struct campaign *campaign, struct campaign_run *run) {
     const struct check *check = run->own;
     struct results *results = &self->reporter->results;
     if (run->result.err != ERR_NONE) {
-        reporter_take(self->reporter, run_entry_add(results, run, GROUP), NULL);
+        reporter_take(self->reporter, run_entry_add(results, run, MODEL_GROUP), NULL);
         self->progress->is_over = true;
         return;
     }
@@ -273,7 +267,7 @@ void search_model(const struct test_request *request, struct model_progress *pro
     const struct number_range nodes = search_model_nodes(request);
     if (nodes.first > nodes.last) {
         results_add_lines(results, &results->notes,
-                          text_temp(GROUP ": it takes at most %d nodes", EXPLORE_NODES_MAX));
+                          text_temp(MODEL_GROUP ": it takes at most %d nodes", EXPLORE_NODES_MAX));
         progress->is_over = true;
         return;
     }
@@ -307,7 +301,8 @@ void search_model_describe(const struct results *results, struct text *out) {
     const char *before = "";
     for (size_t i = 0; i < results->count; i++) {
         const struct entry *entry = results->entry[i];
-        if (!text_equal(entry->group, GROUP) || entry->exit != EXIT_HOLDS || entry->is_skipped)
+        if (!text_equal(entry->group, MODEL_GROUP) || entry->exit != EXIT_HOLDS ||
+            entry->is_skipped)
             continue;
 
         text_addf(out, "%s%s", before, entry->reason);

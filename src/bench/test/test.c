@@ -8,7 +8,6 @@
 #include "bench/test/scenarios.h"
 #include "bench/test/search.h"
 #include "bench/test/search_clusters.h"
-#include "bench/test/simulated.h"
 #include "bench/test/test_results.h"
 #include "bench/test/search_model.h"
 #include "campaign/reporter.h"
@@ -32,12 +31,8 @@ struct tester {
     struct model_progress model;
 };
 
-static bool is_chosen(const struct tester *self, enum test_search search) {
-    return (self->request->searches >> search & 1) != 0;
-}
-
 static bool may_try(const struct tester *self, enum test_search search) {
-    return is_chosen(self, search) && !simulated_is_over(&self->reporter.results);
+    return test_has_search(self->request, search) && !test_is_over(&self->reporter.results);
 }
 
 static bool has_time(const struct tester *self) {
@@ -61,7 +56,7 @@ static bool try_model(struct tester *self) {
         return false;
 
     if (self->random.gives_no_memory) {
-        results_add_lines(results, &results->notes, "model check: report `memory`");
+        results_add_lines(results, &results->notes, MODEL_GROUP ": report `memory`");
         return false;
     }
 
@@ -73,9 +68,9 @@ static bool try_model(struct tester *self) {
 }
 
 static void take_turns(struct tester *self) {
-    if (is_chosen(self, SEARCH_RANDOM))
+    if (test_has_search(self->request, SEARCH_RANDOM))
         random_search_begin(&self->random);
-    else if (is_chosen(self, SEARCH_SCENARIOS))
+    else if (test_has_search(self->request, SEARCH_SCENARIOS))
         random_search_only_profile(&self->random);
 
     try_scenarios(self, 1);
@@ -87,11 +82,11 @@ static void take_turns(struct tester *self) {
     while (try_seeds(self))
         (void)try_model(self);
 
-    while (has_states && !is_chosen(self, SEARCH_RANDOM))
+    while (has_states && !test_has_search(self->request, SEARCH_RANDOM))
         has_states = try_model(self);
 
     scenario_search_end(&self->scenarios);
-    if (is_chosen(self, SEARCH_RANDOM))
+    if (test_has_search(self->request, SEARCH_RANDOM))
         random_search_end(&self->random);
 }
 

@@ -3,7 +3,6 @@
 #include "bench/test/test_results.h"
 
 #include "bench/faults/sometimes.h"
-#include "bench/test/failed_seed.h"
 #include "bench/test/scenarios.h"
 #include "bench/test/search.h"
 #include "bench/test/search_clusters.h"
@@ -85,7 +84,7 @@ static const struct search_words {
 } searches[TEST_SEARCHES] = {
     [SEARCH_SCENARIOS] = { SCENARIOS_GROUP, describe_scenarios },
     [SEARCH_RANDOM] = { RANDOM_GROUP, describe_random },
-    [SEARCH_MODEL] = { "model check", search_model_describe },
+    [SEARCH_MODEL] = { MODEL_GROUP, search_model_describe },
 };
 
 /* Writes lines with the worst numbers of the simulated runs, and what none of them has seen. */

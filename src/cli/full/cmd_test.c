@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "bench/test/search.h"
-#include "bench/test/simulated.h"
 #include "bench/test/test.h"
 #include "campaign/reporter.h"
 #include "cli/campaign_options.h"
