@@ -35,7 +35,7 @@ TESTS_tty := $(call found,tty/*.c tty/*.sh)
 TESTS_oracles := $(call found,oracles/*/*.txt oracles/prove/*.c oracles/prove/tables oracles/prove/agree_programs.py)
 TESTS_stress := $(call found,stress/fuzz/*.c stress/chaos/*.c stress/chaos/*.txt stress/memory/*.sh)
 TESTS_systems := $(call found,systems/*.txt)
-TESTS_tools := $(call found,tools/*.txt tools/bench/*.txt)
+TESTS_tools := $(call found,tools/*.txt)
 TESTS_web := $(call found,web/*.js)
 TESTS_pages := $(wildcard README.md assets/manual/*.md src/*.md tests/README.md tests/oracles/*/README.md)
 TESTS_lint := $(wildcard .ci/lint/*)
@@ -108,7 +108,7 @@ outages: all ## holds `explain` against random faults on real systems; ARGS='--s
 	@RINGLEADER='$(PROGRAM)' tests/oracles/logs/truth.py --record build/outages $(ARGS)
 claims: all ## no false sentence in thousands of random runs; ARGS='--only story built-in:7'
 	@RINGLEADER='$(PROGRAM)' tests/oracles/claims/check.py --scale 200 --jobs "$$(getconf _NPROCESSORS_ONLN)" $(ARGS)
-bench: $(call programs,$(call found,tools/bench/*.c)) ## measure speed; ARGS=earlier only beside an earlier build
+bench: $(call programs,$(call found,tools/bench/*.c)) ## measure speed, and how soon `test` finds mistakes; ARGS='dashboard model logs bugs'
 pictures: ## those of README.md
 mutate: ## does any test notice a changed rule; ARGS=quick for a sample
 systems: ## every real system and store that is installed is tried once; ARGS='NAME...'

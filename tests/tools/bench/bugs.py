@@ -1,18 +1,16 @@
 #!/usr/bin/env python3
-"""bugs.py RINGLEADER EARLIER NAME_OF_EARLIER: prints rows of `what | figure | how` for `make bench`.
+"""How soon `test` finds the mistakes of tests/data/bugs, and other broken programs and rules.
 
 A search is timed from its start until it has told its first violation, without shrinking that. The
 time is the CPU time of ringleader and of all node processes. A search that has used CAP_S is ended,
 and counts as CAP_S. Each is made once for each of five ranges of seeds.
 
 The environment can narrow it down:
-    PARTS='raft paxos-lease zab store-lock others rules correct'    ONLY='a-mistake another'    RANGES=5
-    EARLIER=0 leaves the earlier build out.        MINUTES=10 for each correct program
+    PARTS='raft paxos-lease zab store-lock others rules'    MISTAKES='one another'    RANGES=5
     JOBS=2 searches side by side (default: one per core)
 """
 import glob
 import json
-import math
 import os
 import re
 import signal
@@ -22,47 +20,61 @@ import sys
 import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
-KEPT = tempfile.TemporaryDirectory()
+RINGLEADER = os.environ.get("RINGLEADER", "build/ringleader")
 CAP_S = 30
 SEEDS_APART = 100000
-PYTHON = [sys.executable, "-S"]
-WITH_RECOVERY = ["-n", "3..5", "--recover", "2s"]
 
-# The folders of tests/data/bugs, each with its program. The earlier build is timed only on the first.
+# The folders of tests/data/bugs, each with its program.
 COLLECTIONS = {"raft": "raft.py", "paxos-lease": "paxos_lease.py", "zab": "zab.py", "store-lock": "store_lock.py"}
 
 CRASHES = {"release-raises"}
 
-# The broken programs of the gallery and of the tests: options, and the command.
-OTHERS = {
-    "forgetful": ([], ["forgetful"]),
-    "forgets-its-vote": ([], ["forgets-its-vote"]),
-    "votes-before-storing": ([], ["votes-before-storing"]),
-}
 
-CORRECT = {"the gallery's raft": ([], ["raft"])}
+# ---- what is searched: each function returns {name: the last arguments of `test`} ----
 
 
 def node(path, *arguments):
-    return [*PYTHON, "tests/" + path, *arguments]
+    return ["--", sys.executable, "-S", f"tests/data/{path}", *arguments]
 
 
-def add_other(path, *arguments, options=()):
-    name = " ".join([os.path.basename(path), *arguments])
-    OTHERS[name] = (list(options), node("nodes/" + path, *arguments))
+def mistakes_of(folder):
+    names = sorted(path.stem for path in Path("tests/data/bugs", folder, "scenarios").glob("*.ring"))
+    program = f"bugs/{folder}/{COLLECTIONS[folder]}"
+    return {name: ["-n", "3..5", "--recover", "2s", *node(program, name)] for name in names}
 
 
-add_other("counts-a-vote-twice.py")
-add_other("follows-nobody.py")
-add_other("forgets-a-lock.py")
-add_other("holds-a-lost-lock.py")
-add_other("shares-its-ballots.py")
-add_other("keeps-deadlines.py", "forgets")
-add_other("lease-by-timer.py", "any-grant")
-add_other("reports/raft-with-lease.py", "restart")
-add_other("reports/members.py", "no-quorum", options=["--tell", '{"type":"remove"}'])
-add_other("reports/priorities.py", "only-by-timer")
+def other_programs():
+    """The broken programs of the gallery and of the tests."""
+    return {
+        "forgetful": ["--", "forgetful"],
+        "forgets-its-vote": ["--", "forgets-its-vote"],
+        "votes-before-storing": ["--", "votes-before-storing"],
+        "counts-a-vote-twice": node("nodes/counts-a-vote-twice.py"),
+        "follows-nobody": node("nodes/follows-nobody.py"),
+        "forgets-a-lock": node("nodes/forgets-a-lock.py"),
+        "holds-a-lost-lock": node("nodes/holds-a-lost-lock.py"),
+        "shares-its-ballots": node("nodes/shares-its-ballots.py"),
+        "keeps-deadlines": node("nodes/keeps-deadlines.py", "forgets"),
+        "lease-by-timer": node("nodes/lease-by-timer.py", "any-grant"),
+        "raft-with-lease": node("nodes/reports/raft-with-lease.py", "restart"),
+        "members": ["--tell", '{"type":"remove"}', *node("nodes/reports/members.py", "no-quorum")],
+        "priorities": node("nodes/reports/priorities.py", "only-by-timer"),
+    }
+
+
+def broken_rules():
+    listed = subprocess.check_output([RINGLEADER, "__complete", "ringleader test --break "], text=True)
+    names = [line.split()[0] for line in listed.splitlines()]
+
+    # The list of rules says what more it takes to find some of them.
+    rules = subprocess.check_output([RINGLEADER, "list", "rules"], text=True)
+    more = dict(re.findall(r"^ *(\S+)\s+(--only .*(?:\n {20,}.*)*)", rules, flags=re.M))
+    return {name: ["--break", name, *more.get(name, "").split()] for name in names if name != "none"}
+
+
+# ---- one search ----
 
 
 def cpu_s(pid):
@@ -79,8 +91,8 @@ def cpu_s(pid):
     return sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK") + sum(map(cpu_s, children))
 
 
-def run(command, cap_s):
-    """Returns the JSON that the command prints, and its CPU time. Ctrl-C ends it at cap_s."""
+def run(command):
+    """Returns the JSON that the command prints, and its CPU time. Ctrl-C ends it at CAP_S."""
     with tempfile.TemporaryFile() as out:
         child = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=out, stderr=subprocess.DEVNULL)
         is_ended = False
@@ -88,7 +100,7 @@ def run(command, cap_s):
             pid, _, usage = os.wait4(child.pid, os.WNOHANG)
             if pid:
                 break
-            if not is_ended and cpu_s(child.pid) >= cap_s:
+            if not is_ended and cpu_s(child.pid) >= CAP_S:
                 os.kill(child.pid, signal.SIGINT)
                 is_ended = True
             time.sleep(0.1)
@@ -98,158 +110,67 @@ def run(command, cap_s):
         return json.load(out), usage.ru_utime + usage.ru_stime
 
 
-def failure(result):
-    """Returns the search that has found one, or None; and whether it is of the node protocol."""
-    for entry in result["runs"]:
-        if entry["exit"] == 1:
-            return entry["group"], "node protocol:" in json.dumps(entry) or "not repeatable" in entry["reason"]
-    return None, False
-
-
-def earlier_failure(result):
-    found = result["failure"] or {}
-    return found.get("search"), found.get("property") == "N1"
-
-
-def search(is_earlier, options, program, nth_range):
-    """Returns the CPU time until a violation, or None; and what has found it."""
+def search(arguments, nth_range):
+    """Returns the CPU time until a violation and the search that has found it, or CAP_S and None."""
     first = 1 + nth_range * SEEDS_APART
-    common = ["--jobs", "1", "--seeds", f"{first}..{first + SEEDS_APART - 1}", "--format", "json"]
-    if is_earlier:
-        command, read = [sys.argv[2], "test", "--no-shrink"], earlier_failure
-    else:
-        command, read = [sys.argv[1], "test", "--set", "shrink=no", "--keep", tempfile.mkdtemp(dir=KEPT.name)], failure
+    with tempfile.TemporaryDirectory() as kept:
+        result, spent_s = run([
+            RINGLEADER, "test", "--set", "shrink=no", "--keep", kept, "--time", "60m", "--jobs", "1",
+            "--seeds", f"{first}..{first + SEEDS_APART - 1}", "--format", "json", *arguments])
 
-    result, spent_s = run([*command, "--time", "60m", *common, *options, *(program and ["--", *program])], CAP_S)
-    found_by, is_crash = read(result)
+    failed = next((entry for entry in result["runs"] if entry["exit"] == 1), None)
+    if not failed or spent_s > CAP_S:
+        return CAP_S, None
+
     # A program that breaks the node protocol has not shown its mistake, unless that is a crash.
-    if not found_by or (is_crash and program[-1] not in CRASHES) or spent_s > CAP_S:
-        return None, None
-    return spent_s, found_by
+    is_crash = "node protocol:" in json.dumps(failed) or "not repeatable" in failed["reason"]
+    if is_crash and arguments[-1] not in CRASHES:
+        return CAP_S, None
+    return spent_s, failed["group"]
 
 
-def time_all(pool, programs, with_earlier):
-    """Returns {name: {is_earlier: [result of search() for each range]}}."""
-    sides = [False, True] if with_earlier else [False]
-    ranges = range(int(os.environ.get("RANGES", 5)))
-    pending = {
-        name: {side: [pool.submit(search, side, options, program, i) for i in ranges] for side in sides}
-        for name, (options, program) in programs.items()
-    }
-    for name, by_side in pending.items():
-        yield name, {side: [future.result() for future in futures] for side, futures in by_side.items()}
-
-
-def seconds(results):
-    return [CAP_S if spent_s is None else spent_s for spent_s, _ in results]
-
-
-def geometric_mean(values):
-    return math.exp(statistics.fmean(map(math.log, values)))
-
-
-def describe(results):
-    found = sum(spent_s is not None for spent_s, _ in results)
-    if found == 0:
-        return "missed"
-    return f"{geometric_mean(seconds(results)):.1f} s, found in {found} of {len(results)}"
+# ---- the table ----
 
 
 def row(*cells):
     print(" | ".join(cells), flush=True)
 
 
-def tell_each(pool, title, programs, with_earlier):
-    """Prints a row for each program, and returns all results."""
-    only = os.environ.get("ONLY", "").split()
-    programs = {name: how for name, how in programs.items() if not only or name.split()[0] in only}
-    table = {}
-    for name, by_side in time_all(pool, programs, with_earlier):
-        table[name] = by_side
-        searches = sorted({by for _, by in by_side[False] if by})
-        how = "by " + ", ".join(searches) if searches else "-"
-        if with_earlier:
-            how += f"; {sys.argv[3]}: {describe(by_side[True])}"
-        row(f"{title}: {name}", describe(by_side[False]), how)
-    return table
+def mean_time(results):
+    return f"{statistics.geometric_mean(spent_s for spent_s, _ in results):.1f} s"
 
 
-def found_by_range(table, side):
-    ranges = zip(*(by_side[side] for by_side in table.values()))
-    return ", ".join(str(sum(spent_s is not None for spent_s, _ in results)) for results in ranges)
+def count_found(results):
+    return sum(found_by is not None for _, found_by in results)
 
 
-def all_seconds(table, side):
-    return [spent_s for by_side in table.values() for spent_s in seconds(by_side[side])]
+def measure(pool, part, mistakes):
+    """Prints a row for each mistake, and one for all."""
+    wanted = os.environ.get("MISTAKES", "").split() or mistakes
+    ranges = range(int(os.environ.get("RANGES", 5)))
+    pending = {name: [pool.submit(search, arguments, i) for i in ranges]
+               for name, arguments in mistakes.items() if name in wanted}
 
+    table = []
+    for name, futures in pending.items():
+        results = [future.result() for future in futures]
+        table.append(results)
+        searches = ", ".join(sorted({found_by for _, found_by in results if found_by}))
+        how = f"found in {count_found(results)} of {len(results)} ranges of seeds, by {searches}"
+        row(f"{part}: {name}", mean_time(results), how if searches else "never found")
 
-def tell_sums(title, table, with_earlier):
-    if not table:
-        return
-
-    name = sys.argv[3]
-    row(f"{title}: found within {CAP_S} s, in each range of seeds",
-        f"{found_by_range(table, False)} of {len(table)}",
-        f"{name}: {found_by_range(table, True)}" if with_earlier else "-")
-
-    for what, measure in (("geometric mean", geometric_mean), ("mean", statistics.fmean)):
-        new_s = measure(all_seconds(table, False))
-        old_s = measure(all_seconds(table, True)) if with_earlier else None
-        row(f"{title}: {what} of the CPU time, a miss as {CAP_S} s", f"{new_s:.2f} s",
-            f"{name}: {old_s:.2f} s, which is {old_s / new_s:.1f} times as long" if old_s else "-")
-
-
-def mistakes_of(folder):
-    paths = sorted(glob.glob(f"tests/data/bugs/{folder}/scenarios/*.ring"))
-    names = [os.path.basename(path)[: -len(".ring")] for path in paths]
-    return {name: (WITH_RECOVERY, node(f"bugs/{folder}/{COLLECTIONS[folder]}", name)) for name in names}
-
-
-def broken_rules():
-    listed = subprocess.check_output([sys.argv[1], "__complete", "ringleader test --break "], text=True)
-    names = [line.split()[0] for line in listed.splitlines()]
-
-    # The list of rules says what more it takes to find some of them.
-    rules = subprocess.check_output([sys.argv[1], "list", "rules"], text=True)
-    more = dict(re.findall(r"^ *(\S+)\s+(--only .*(?:\n {20,}.*)*)", rules, flags=re.M))
-    return {name: (["--break", name, *more.get(name, "").split()], []) for name in names if name != "none"}
-
-
-def test_correct(options, program):
-    minutes = os.environ.get("MINUTES", "10")
-    command = [sys.argv[1], "test", "--jobs", "1", "--time", minutes + "m", "--format", "json"]
-    result, spent_s = run([*command, *options, "--", *program], math.inf)
-    if result.get("exit") != 0:
-        return "FAILS", json.dumps(result["conclusion"])
-
-    totals = result["totals"]
-    return "passes", (f"{minutes} minutes, {spent_s:.0f} s of CPU time: {totals['random_runs']:,} runs with random "
-                      f"faults, of which {totals['lasting_runs']:,} had lasting ones, {totals['model_states']:,} states")
-
-
-def tell_correct(pool):
-    programs = dict(CORRECT)
-    for folder, file in COLLECTIONS.items():
-        programs[folder] = (WITH_RECOVERY, node(f"bugs/{folder}/{file}"))
-
-    pending = {name: pool.submit(test_correct, *how) for name, how in programs.items()}
-    for name, future in pending.items():
-        row(f"correct: {name}", *future.result())
+    if table:
+        found = ", ".join(str(count_found(results)) for results in zip(*table))
+        row(f"{part}: all {len(table)}", mean_time(sum(table, [])),
+            f"the geometric mean, with a miss as {CAP_S} s; found in each range of seeds: {found}")
 
 
 def main():
-    parts = os.environ.get("PARTS", " ".join([*COLLECTIONS, "others", "rules", "correct"])).split()
-    has_earlier = os.environ.get("EARLIER") != "0"
-
+    parts = {**{folder: mistakes_of(folder) for folder in COLLECTIONS},
+             "others": other_programs(), "rules": broken_rules()}
     with ThreadPoolExecutor(int(os.environ.get("JOBS", os.cpu_count()))) as pool:
-        for part in parts:
-            if part == "correct":
-                tell_correct(pool)
-                continue
-
-            with_earlier = has_earlier and part in ("raft", "others")
-            programs = OTHERS if part == "others" else broken_rules() if part == "rules" else mistakes_of(part)
-            tell_sums(part, tell_each(pool, part, programs, with_earlier), with_earlier)
+        for part in os.environ.get("PARTS", "").split() or parts:
+            measure(pool, part, parts[part])
 
 
 if __name__ == "__main__":

@@ -1,15 +1,12 @@
 /* What the dashboard costs, against htop and btop in the same run on the same kind of
  * terminal (120 x 40): share of a core, bytes a second, first paint, key to paint.
  *
- * At rest: a leader is elected, tokens travel, nobody presses a key.  First paint
+ * At rest: a leader is elected, heartbeats travel, nobody presses a key.  First paint
  * and key to paint end with the first pause of QUIET_MS after the bytes began,
  * at the last byte before it: the whole frame has come.  Keys are timed while
  * the cluster's clock is paused; else a frame of the animation would pass for
- * the answer.  htop paints every 1.5 s anyway, btop every 2 s.
- *
- * `dashboard PROGRAM NAME` compares CPU and bytes with another build instead.  Both run at the same
- * time and with the same seed, so that they meet the same load.  Their threads still run in real
- * time: in the failover of ten nodes either build may write some kB more, so repeat that row.
+ * the answer.  htop paints every 1.5 s anyway, btop every 2 s.  One that is not installed
+ * is not measured.
  */
 #include <errno.h>
 #include <poll.h>
@@ -209,89 +206,11 @@ static void row(const char *what, const char *unit, const double value[PROGRAMS]
     printf(" | %s\n", how);
 }
 
-/* ---- beside another build ---- */
-
-enum { OURS, THEIRS, BUILDS };
-static struct pty builds[BUILDS];
-
-struct usage {
-    int64_t cpu_ns[BUILDS], bytes[BUILDS];
-};
-
-/* Takes what both builds write for so long. */
-static struct usage watch_both(int64_t ms) {
-    struct usage usage = { 0 };
-    struct pollfd wait[BUILDS];
-    for (int i = 0; i < BUILDS; i++) {
-        usage.cpu_ns[i] = -cpu_ns(builds[i].child);
-        wait[i] = (struct pollfd){ .fd = builds[i].master, .events = POLLIN };
-    }
-
-    const int64_t end_ns = now_ns() + ms * 1000000;
-    for (int64_t left_ms = ms; left_ms > 0; left_ms = (end_ns - now_ns()) / 1000000) {
-        if (poll(wait, BUILDS, (int)left_ms) <= 0)
-            continue;
-        for (int i = 0; i < BUILDS; i++) {
-            char bytes[1 << 16];
-            const ssize_t count = read(builds[i].master, bytes, sizeof bytes);
-            if (count > 0)
-                usage.bytes[i] += count;
-        }
-    }
-
-    for (int i = 0; i < BUILDS; i++)
-        usage.cpu_ns[i] += cpu_ns(builds[i].child);
-    return usage;
-}
-
-static void print_ratios(const char *nodes, const char *when, const char *name,
-                         struct usage usage) {
-    if (!pty_is_alive(&builds[OURS]) || !pty_is_alive(&builds[THEIRS])) {
-        printf("dashboard, %s nodes %s | not measured | a build has ended\n", nodes, when);
-        return;
-    }
-
-    const double ms = (double)usage.cpu_ns[OURS] / 1e6,
-                 their_ms = (double)usage.cpu_ns[THEIRS] / 1e6;
-    const double kb = (double)usage.bytes[OURS] / 1e3, their_kb = (double)usage.bytes[THEIRS] / 1e3;
-    printf("dashboard, %s nodes %s | %.2f times the CPU and %.2f times the bytes of %s | ", nodes,
-           when, ms / their_ms, kb / their_kb, name);
-    printf("%.0f ms instead of %.0f ms, %.1f kB instead of %.1f kB, in 10 s at 120x40\n", ms,
-           their_ms, kb, their_kb);
-}
-
-static void compare(const char *const paths[BUILDS], const char *name, const char *nodes) {
-    const char *const args[] = { "-n", nodes, "--seed", "7", NULL };
-    for (int i = 0; i < BUILDS; i++) {
-        setenv("RINGLEADER", paths[i], 1);
-        pty_start(&builds[i], &(struct pty_setting){ .rows = 40, .cols = 120 }, args);
-    }
-
-    (void)watch_both(SETTLE_MS);
-    print_ratios(nodes, "at rest", name, watch_both(REST_MS));
-
-    for (int i = 0; i < BUILDS; i++)
-        pty_type(&builds[i], "K");
-    print_ratios(nodes, "with a failover", name, watch_both(REST_MS));
-
-    for (int i = 0; i < BUILDS; i++) {
-        (void)kill(builds[i].child, SIGTERM);
-        pty_close(&builds[i]);
-    }
-}
-
-int main(int argc, char **argv) {
+int main(void) {
     const char *const five[] = { "-n", "5", NULL }, *const ten[] = { "-n", "10", NULL };
     const char *const none[] = { NULL };
     const char *program = getenv("RINGLEADER");
     char *ours = strdup(program != NULL ? program : "build/ringleader"), path[4096];
-    if (argc == 3) {
-        const char *const paths[BUILDS] = { ours, argv[1] };
-        compare(paths, argv[2], "5");
-        compare(paths, argv[2], "10");
-        free(ours);
-        return 0;
-    }
 
     struct cost cost[PROGRAMS];
     cost[FIVE] = measure(ours, five, " ");

@@ -8,11 +8,10 @@
 # and no rival.  They get their fastest setting for this: plain strings, the C locale, one thread.
 # All three write to a file, because GNU grep stops at the first match if it writes to /dev/null.
 set -u
-cd "$(dirname "$0")/../../.." || exit 2
 . tests/tools/bench/lib.sh
 export LC_ALL=C
 words=(-e leader -e master -e primary -e elect -e vote -e term)
-runs=20
+runs=5
 
 cpu_ms() { # COMMAND...: the mean of $runs runs; nothing if it fails
     local TIMEFORMAT='%U %S' spent i
@@ -25,7 +24,7 @@ cpu_ms() { # COMMAND...: the mean of $runs runs; nothing if it fails
 compare() { # WHAT FILE...
     local what=$1 explain_ms grep_ms rg_ms='' figure how
     shift
-    explain_ms=$(cpu_ms "$program" explain "$@")
+    explain_ms=$(cpu_ms "$RINGLEADER" explain "$@")
     grep_ms=$(cpu_ms grep -F -i "${words[@]}" "$@")
     if command -v rg > /dev/null; then
         rg_ms=$(cpu_ms rg --no-config --no-unicode --threads 1 -F -i "${words[@]}" "$@")
@@ -43,14 +42,6 @@ compare() { # WHAT FILE...
     fi
     echo "\`explain\`, $what | $figure | $how"
 }
-
-# These logs are short: much of each figure is the start of a process.
-for series in etcd etcd-json redis zookeeper consul mongodb rabbitmq nats kubernetes keepalived; do
-    mkdir "$work/$series"
-    cp tests/data/logs/series/$series/*.log.gz "$work/$series"
-    gzip -d "$work/$series"/*.gz
-    compare "the series $series" "$work/$series"/*.log
-done
 
 for kind in quiet busy elections; do
     for series in etcd etcd-json zookeeper mongodb patroni redis consul; do
