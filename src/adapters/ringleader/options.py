@@ -65,12 +65,22 @@ def parse_words(words: Iterable[str]) -> dict[str, str]:
     return {name: " ".join(values) for name, *values in groups}
 
 
+def parse_flags(words: Iterable[str]) -> dict[str, str]:
+    """Is like parse_words(), for a program in Go: a flag has the value "true"."""
+    return {name: value or "true" for name, value in parse_words(words).items()}
+
+
 def typed(text: str) -> Any:
     """Returns a value that is JSON, such as 3 or true, parsed, and any other as it is."""
     try:
         return json.loads(text)
     except ValueError:
         return text
+
+
+def picked(settings: Mapping[str, Any], names: Iterable[str]) -> dict[str, Any]:
+    """Returns the settings with these names, in the order of the names, as far as they exist."""
+    return {name: settings[name] for name in names if name in settings}
 
 
 def with_prefix(settings: Mapping[str, str], prefix: str) -> dict[str, str]:

@@ -4,9 +4,11 @@ import math
 import os
 import pwd
 import re
+import shlex
 import shutil
 import signal
 import subprocess
+import sys
 import threading
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
@@ -60,13 +62,21 @@ def require(program: str) -> Path:
     return Path(path).resolve()
 
 
-def not_root(user: str = "nobody") -> list[str]:
-    """Returns the words to put before a command that refuses root. Root becomes that user in a user
+def not_root() -> list[str]:
+    """Returns the words to put before a command that refuses root. Root becomes `nobody` in a user
     namespace, where its files are still its own. Anybody else stays who they are."""
     if os.getuid() != 0:
         return []
-    entry = pwd.getpwnam(user)
+    entry = pwd.getpwnam("nobody")
     return ["unshare", f"--map-user={entry.pw_uid}", f"--map-group={entry.pw_gid}"]
+
+
+def write_launcher(path: Path, module: str) -> None:
+    """Writes a program that runs a module of this package."""
+    folder = shlex.quote(str(Path(__file__).parents[1]))
+    python = shlex.join([sys.executable, "-m", module])
+    write_lines(path, ["#!/bin/sh", f'cd {folder} && exec {python} "$@"'])
+    path.chmod(0o755)
 
 
 def _exit_status(process: Process) -> int:
@@ -94,7 +104,6 @@ class Server:
     command: Command | Callable[[], Command]  # a function is asked before each start
     restart: str = "no"  # one of RESTART_RULES; a restart comes after a second
     final_statuses: Sequence[int] = ()  # no restart follows these, as by RestartPreventExitStatus=
-    is_held: bool = False  # even the first start waits for start_again()
     stop_signal: int | None = None  # if SIGTERM is not what shuts it down
     # A regular expression for the words with which it refuses its configuration, if these are not
     # the last line that it prints. Of the first match, the groups are told, or else the whole.
@@ -116,11 +125,6 @@ class Server:
         at once. So it does if the disk fails or is full, and the node is then down until `revive`.
         Otherwise the node stays up with the role `exited`, until a restart or start_again()."""
         signal.signal(signal.SIGTERM, self._stop)
-        if self.is_held:
-            log("The server is not started at boot.")
-            _EXITED.set()
-            self._wait_until(lambda: WANTED)
-
         while True:
             self._wait_until(lambda: not SPARE)
             if self._is_stopping:

@@ -23,8 +23,6 @@ class Proxy:
     check: Sequence[str] = ()  # lines of haproxy.cfg; without any, connecting is enough
     check_port: int | None = None  # if that is not the port
     mode: str = "tcp"
-    interval_ms: int = 500 if SHORT else 2000
-    server_options: str = "fall 3 rise 2 on-marked-down shutdown-sessions"
 
     def run(self) -> int:
         if not shutil.which("haproxy"):
@@ -32,7 +30,7 @@ class Proxy:
         begin_as("proxy")
 
         path = RUN_DIR / "haproxy.cfg"
-        check = f"check port {self.check_port or self.port} inter {self.interval_ms}"
+        check = f"check port {self.check_port or self.port} inter {500 if SHORT else 2000}"
         lines = [
             "global",
             "maxconn 200",
@@ -46,7 +44,7 @@ class Proxy:
             "timeout client 30m",
             "timeout server 30m",
             *self.check,
-            f"default-server {check} {self.server_options}",
+            f"default-server {check} fall 3 rise 2 on-marked-down shutdown-sessions",
             *(f"server {node} {node}:{self.port}" for node in MEMBERS),
         ]
         write_lines(path, lines)

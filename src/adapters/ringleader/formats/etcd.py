@@ -2,10 +2,9 @@
 
 import re
 import shlex
-from collections.abc import Iterable
 
 from ringleader.config import ConfigFile, Reason, Rules, Tree
-from ringleader.options import parse_words
+from ringleader.options import parse_flags
 
 ELECTION_SETTINGS = ("heartbeat-interval", "election-timeout", "pre-vote")
 RULES = Rules(
@@ -33,10 +32,6 @@ def is_environment(file: ConfigFile) -> bool:
     return bool(re.match(r"(export\s+)?\w+\s*=", first)) or not first
 
 
-def flags_in(words: Iterable[str]) -> dict[str, str]:
-    return {name: value or "true" for name, value in parse_words(words).items()}
-
-
 def parse_environment(file: ConfigFile) -> Tree:
     """Returns the settings by the names of their flags."""
     if not re.search("ETCD_|DAEMON_ARGS", file.text):
@@ -52,7 +47,7 @@ def parse_environment(file: ConfigFile) -> Tree:
             raise file.error(f"the value of {name} lacks a closing quote") from None
 
         if name in ("DAEMON_ARGS", "ETCD_OPTS"):
-            settings |= flags_in(value.split())
+            settings |= parse_flags(value.split())
         elif not name.startswith("ETCD_"):
             file.leave_out(name, Reason.PROCESS)
         elif value:

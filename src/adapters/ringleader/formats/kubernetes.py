@@ -1,7 +1,7 @@
 """The scheduler's Pod, and its KubeSchedulerConfiguration."""
 
 from ringleader.config import ConfigFile, Reason, Rules, Tree
-from ringleader.options import parse_words
+from ringleader.options import parse_flags
 
 RULES = Rules(
     replaced={
@@ -30,4 +30,4 @@ def scheduler_flags(file: ConfigFile, pod: Tree) -> dict[str, str]:
 
     if not program.endswith("kube-scheduler"):
         raise file.error("expected a KubeSchedulerConfiguration, or the Pod of kube-scheduler")
-    return {name: value or "true" for name, value in parse_words(words).items()}
+    return parse_flags(words)

@@ -7,6 +7,7 @@ from xml.etree import ElementTree
 from xml.etree.ElementTree import Element, SubElement
 
 from ringleader.config import ConfigFile, Reason, Rules, seconds, secrets_in
+from ringleader.options import picked
 from ringleader.shared.address import INTERFACE, PREFIX_BITS, virtual_address
 
 SCHEMAS = Path("/usr/share/pacemaker")
@@ -222,13 +223,9 @@ class Cib:
             self.addresses.append(name)
             self._file.replace(f"resource {name}", Reason.ADDRESS)
         elif agent in ("ping", "pingd"):
-            kind, hosts = (
-                "ocf:pacemaker:ping",
-                re.sub(r"\S+", "outside", theirs.get("host_list", "")),
-            )
-            ours = {key: theirs[key] for key in PING_PARAMETERS if key in theirs} | {
-                "host_list": hosts
-            }
+            kind = "ocf:pacemaker:ping"
+            hosts = re.sub(r"\S+", "outside", theirs.get("host_list", ""))
+            ours = picked(theirs, PING_PARAMETERS) | {"host_list": hosts}
             self._node_attributes.add(theirs.get("name", "pingd"))
             self._file.replace(f"resource {name}", Reason.ADDRESS)
         else:

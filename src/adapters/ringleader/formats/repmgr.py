@@ -3,9 +3,7 @@
 from collections.abc import Mapping
 
 from ringleader.config import ConfigFile, Reason, Rules, Tree
-from ringleader.shared.postgres import (
-    psycopg2,
-)
+from ringleader.shared.postgres import psycopg2
 
 RULES = Rules(
     replaced={

@@ -2,12 +2,9 @@
 
 import os
 import re
-import threading
 from abc import abstractmethod
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import closing
-from http import HTTPStatus
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
 
@@ -15,16 +12,17 @@ from ringleader import Client, Failed, Library, Option, Refused, System, UsageEr
 from ringleader.config import ConfigFile, Rules
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.mysql import Setting, as_lines, files_of_this_node, kept, parse
-from ringleader.membership import become_spare, began_as, end_spare, spare_option
+from ringleader.membership import become_spare, end_spare, spare_option
 from ringleader.network import Link
 from ringleader.node import NODE, NODE_DIR, RUN_DIR, write_lines
+from ringleader.options import picked
 from ringleader.process import output
 from ringleader.proxy import Proxy, http_check
+from ringleader.shared.health_check import CHECK_PORT
 
 pymysql = Library("pymysql", errors=("Error",), title="PyMySQL")
 
 PORT = 3306
-CHECK_PORT = 9200
 CLIENT_TIMEOUT_S = 2
 READ_TIMEOUT_S = 5
 OPERATOR_TIMEOUT_S = 120
@@ -238,44 +236,23 @@ class MysqlServers(System):
     def read_settings(self) -> Mapping[str, object]:
         told = dict(order("show global variables"))
         names = [*self.reported, "innodb_flush_log_at_trx_commit", *self.given_settings()]
-        return {name: told[name] for name in names if name in told}
+        return picked(told, names)
 
     def given_settings(self) -> Mapping[str, object]:
         return {line.name: line.value for line in as_lines(self.overrides)}
 
 
 class MysqlCluster(MysqlServers):
-    """Servers that join their cluster by themselves once they run."""
+    """Servers that join their cluster by themselves. start() has to call serve_health_check()."""
 
     proxy = Proxy(PORT, http_check("/"), CHECK_PORT)
     spare = spare_option()
-
-    @abstractmethod
-    def takes_clients(self) -> bool:
-        """Tells whether a proxy may use this node. Several threads ask at once."""
 
     @abstractmethod
     def has_joined(self) -> bool: ...
 
     def cluster_variables(self) -> Mapping[str, str]:
         return {"MYSQL_HOSTS": f"{{hosts:{PORT}}}"}
-
-    def serve_health_check(self) -> None:
-        """Answers the proxies in the background, as the usual script under xinetd does."""
-        takes_clients = self.takes_clients
-
-        class Handler(BaseHTTPRequestHandler):
-            def handle(self) -> None:
-                attempt(super().handle)  # HAProxy resets its connections
-
-            def do_HEAD(self) -> None:
-                status = HTTPStatus.OK if attempt(takes_clients) else HTTPStatus.SERVICE_UNAVAILABLE
-                self.send_response_only(status)
-                self.end_headers()
-
-        if began_as("proxy"):
-            server = ThreadingHTTPServer((NODE, CHECK_PORT), Handler)
-            threading.Thread(target=server.serve_forever, daemon=True).start()
 
     @action
     def join(self) -> str:

@@ -10,7 +10,8 @@ from ringleader import Library, Refused, System, UsageError
 from ringleader.config import for_this_node
 from ringleader.errors import attempt
 from ringleader.formats.redis import Directive, directives, is_for_sentinel, read_config, value_of
-from ringleader.node import NODE, SHORT
+from ringleader.node import NODE, NODES, SHORT
+from ringleader.options import picked
 from ringleader.process import output
 
 redis = Library("redis", errors=("RedisError",), title="redis-py")
@@ -22,6 +23,11 @@ OPERATOR_TIMEOUT_S = 10
 
 # The directive and the reason. The rest of the line is left out, since it may be a password.
 REFUSAL = r"FATAL CONFIG FILE ERROR.*\n(?:Reading.*\n)?(?:>>> '((?:sentinel )?[^\s']+).*\n)?(.+)"
+
+
+def first_id(node: str) -> str:
+    """Returns the ID with which a Sentinel or a node of a cluster begins."""
+    return f"{NODES.index(node) + 1:02x}" * 20
 
 
 class RedisConnection:
@@ -136,7 +142,7 @@ class RedisServers(System):
 
     def given_settings(self) -> Mapping[str, object]:
         given = {line.name.replace("slave", "replica"): line.text for line in self.server_lines()}
-        return {name: given[name] for name in self._reported_names() if name in given}
+        return picked(given, self._reported_names())
 
     # ---- connections ----
 

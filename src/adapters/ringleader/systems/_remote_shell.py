@@ -1,17 +1,15 @@
 """Stands for ssh between the nodes. Its packets meet the same faults as all others."""
 
 import os
-import shlex
 import socket
 import socketserver
 import subprocess
 import sys
 import threading
-from pathlib import Path
 
 from ringleader.errors import attempt
-from ringleader.node import RUN_DIR, write_lines
-from ringleader.process import not_root
+from ringleader.node import RUN_DIR
+from ringleader.process import not_root, write_launcher
 
 PORT = 2222
 _TIMEOUT_S = 100
@@ -30,10 +28,7 @@ def serve() -> None:
     """Serves in the background, and puts an `ssh` on the PATH of all that this process starts."""
     ssh = RUN_DIR / "bin" / "ssh"
     ssh.parent.mkdir(exist_ok=True)
-    folder = shlex.quote(str(Path(__file__).parents[2]))
-    python = shlex.join([sys.executable, "-m", __name__])
-    write_lines(ssh, ["#!/bin/sh", f'cd {folder} && exec {python} "$@"'])
-    ssh.chmod(0o755)
+    write_launcher(ssh, __name__)
     os.environ["PATH"] = f"{ssh.parent}:{os.environ['PATH']}"
 
     server = socketserver.ThreadingTCPServer(("", PORT), _Session)

@@ -12,12 +12,7 @@ from typing import Any
 from ringleader import Client, Failed, Library, Refused, Remedies, Role, System, UsageError, action
 from ringleader.config import Tree, for_this_node, seconds, yaml
 from ringleader.errors import attempt, wait_until
-from ringleader.formats.etcd import (
-    ELECTION_SETTINGS,
-    flags_in,
-    is_environment,
-    kept_settings,
-)
+from ringleader.formats.etcd import ELECTION_SETTINGS, is_environment, kept_settings
 from ringleader.membership import (
     become_spare,
     began_as,
@@ -41,7 +36,7 @@ from ringleader.node import (
     address_of,
     write_lines,
 )
-from ringleader.options import typed
+from ringleader.options import parse_flags, picked, typed
 from ringleader.process import Server, has_exited, output, start_again, stop_server
 from ringleader.shared.etcd import (
     CLIENT_PORT,
@@ -198,7 +193,7 @@ class Etcd(System):
     def _command(self) -> list[str]:
         flags = member_settings(began_as("member")) | {"data-dir": str(DATA)} | self.overrides
         if JOINED.exists():
-            flags |= flags_in(JOINED.read_text().split())
+            flags |= parse_flags(JOINED.read_text().split())
         if FORCES_NEW_CLUSTER:
             FORCES_NEW_CLUSTER.clear()
             flags["force-new-cluster"] = "true"
@@ -244,7 +239,7 @@ class Etcd(System):
         usage = subprocess.run(["etcd", "-h"], capture_output=True, text=True, env=environment({}))
         given = dict(re.findall(r"--(\S+) '(\w+)'", usage.stdout + usage.stderr)) | self.theirs
         names = (*ELECTION_SETTINGS, *self.theirs.keys() & {"unsafe-no-fsync"})
-        return {name: given[name] for name in names if name in given} | self.overrides
+        return picked(given, names) | self.overrides
 
     def client(self) -> Client:
         return EtcdClient(self.client_timeout_s)

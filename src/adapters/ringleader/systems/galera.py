@@ -27,6 +27,7 @@ from ringleader.node import (
     log,
     write_lines,
 )
+from ringleader.options import picked
 from ringleader.process import (
     Server,
     has_exited,
@@ -37,6 +38,7 @@ from ringleader.process import (
     start_again,
 )
 from ringleader.proxy import proxies
+from ringleader.shared.health_check import serve_health_check
 from ringleader.shared.mysql import DATA, PORT, REFUSAL, MariadbClient, MysqlCluster, Session, order
 
 DEFAULTS = {"binlog_format": "row", "innodb_autoinc_lock_mode": 2, "wsrep_on": "on"}
@@ -255,7 +257,7 @@ class Galera(MysqlCluster):
         elif not WAS_READY:  # one after the other, because a donor serves one copy at a time
             wait_until(lambda: is_synced(founders[founders.index(NODE) - 1]), every_s=0.3)
 
-        self.serve_health_check()
+        serve_health_check(lambda: is_synced(NODE))
         return Server(self._server_command, "on-abort", refusal=REFUSAL).run()
 
     # ---- watching ----
@@ -281,16 +283,13 @@ class Galera(MysqlCluster):
         is_whole = int(self._status()["wsrep_cluster_size"]) >= len(began_as("member", "arbiter"))
         return is_whole and all(map(is_synced, began_as("member")))
 
-    def takes_clients(self) -> bool:
-        return is_synced(NODE)
-
     def has_joined(self) -> bool:
         return bool(ARBITER_SYNCED) or is_synced(NODE)
 
     def read_settings(self) -> Mapping[str, object]:
         told = split_options(order(f"select @@{OPTIONS}")[0][0])
         names = ["evs.suspect_timeout", "evs.inactive_timeout", *self.provider_options]
-        return {**{name: told[name] for name in names if name in told}, **super().read_settings()}
+        return {**picked(told, names), **super().read_settings()}
 
     def client(self) -> Client:
         return MariadbClient(proxies() or HOME)

@@ -36,7 +36,7 @@ from ringleader.node import (
     WAS_READY,
     write_lines,
 )
-from ringleader.options import typed, with_prefix
+from ringleader.options import picked, typed, with_prefix
 from ringleader.process import Process, Server, output
 
 pymongo = Library("pymongo", errors=("errors.PyMongoError",), title="PyMongo")
@@ -284,7 +284,7 @@ class Mongodb(System):
         return {
             "replSetName": config["_id"],
             "defaultWriteConcern": concern.get("w", 1),
-            **{name: told[name] for name in names if name in told},
+            **picked(told, names),
         }
 
     def given_settings(self) -> Mapping[str, object]:

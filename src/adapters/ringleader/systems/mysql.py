@@ -28,6 +28,7 @@ from ringleader.node import (
 )
 from ringleader.process import Process, Server, output
 from ringleader.proxy import proxies
+from ringleader.shared.health_check import serve_health_check
 from ringleader.shared.mysql import (
     AS_ROOT,
     DATA,
@@ -97,6 +98,11 @@ def group_of(node: str) -> Group:
 
 def is_online(node: str) -> bool:
     return group_of(node)[node][0] == "ONLINE"
+
+
+def leads() -> bool:
+    with closing(Member()) as member:
+        return member.role().name == "leader"
 
 
 def uuid_of(node: str) -> str:
@@ -262,7 +268,7 @@ class Mysql(MysqlCluster):
             write_lines(DATA / "auto.cnf", ["[auto]", f"server-uuid={uuid_of(NODE)}"])
 
         os.environ["MYSQLD_PARENT_PID"] = str(os.getpid())  # it may exit for a restart, as a clone
-        self.serve_health_check()
+        serve_health_check(leads)
         server = Server(self._server_command, self.restart, refusal=REFUSAL, on_start=set_up_if_new)
         return server.run()
 
@@ -276,10 +282,6 @@ class Mysql(MysqlCluster):
         with self._local as member:
             states = [state for state, _ in member.group().values()]
         return states.count("ONLINE") >= len(began_as("member"))
-
-    def takes_clients(self) -> bool:
-        with closing(Member()) as member:
-            return member.role().name == "leader"
 
     def has_joined(self) -> bool:
         return is_online(NODE)

@@ -20,7 +20,7 @@ from ringleader.formats.nats import Logins, parse_files, rendered_lines
 from ringleader.membership import become_spare, began_as, begin_as, end_spare, spare_option
 from ringleader.network import Link
 from ringleader.node import HOME, NODE, NODE_DIR, RUN_DIR, Mark, log, write_lines
-from ringleader.options import typed, with_prefix
+from ringleader.options import picked, typed, with_prefix
 from ringleader.process import Server, output, server_pid
 from ringleader.shared.http import ask_http
 
@@ -244,7 +244,7 @@ class Nats(System):
         stream = self.tell_stream("INFO")["config"]
         known = server | {f"stream.{name}": value for name, value in stream.items()}
         usual = "ping_interval ping_max jetstream.sync_interval stream.num_replicas stream.storage"
-        return {name: known[name] for name in (*usual.split(), *self.overrides) if name in known}
+        return picked(known, [*usual.split(), *self.overrides])
 
     def given_settings(self) -> Mapping[str, object]:
         return self.overrides

@@ -2,11 +2,9 @@
 
 import os
 import re
-import shlex
 import shutil
 import signal
 import subprocess
-import sys
 import threading
 import time
 from collections.abc import Mapping, Sequence
@@ -31,8 +29,16 @@ from ringleader.node import (
     Mark,
     write_lines,
 )
-from ringleader.options import with_prefix
-from ringleader.process import Process, Server, has_exited, output, require, start_again
+from ringleader.options import picked, with_prefix
+from ringleader.process import (
+    Process,
+    Server,
+    has_exited,
+    output,
+    require,
+    start_again,
+    write_launcher,
+)
 from ringleader.shared import address
 from ringleader.shared.address import MovingAddress, has_address
 from ringleader.systems import _pacemaker_fence as fence_agent
@@ -141,10 +147,7 @@ def install_fence_agent() -> None:
     for program in real.iterdir():
         (own / program.name).symlink_to(program.readlink() if program.is_symlink() else program)
 
-    packages = shlex.quote(str(Path(__file__).parents[2]))
-    command = shlex.join([sys.executable, "-m", fence_agent.__name__])
-    write_lines(own / FENCE_AGENT, ["#!/bin/sh", f"cd {packages} && exec {command}"])
-    (own / FENCE_AGENT).chmod(0o755)
+    write_launcher(own / FENCE_AGENT, fence_agent.__name__)
     bind(own, "/usr/sbin")
 
 
@@ -444,7 +447,7 @@ class Pacemaker(MovingAddress):
             **pairs(cib, "crm_config/*"),
             **pairs(cib, "rsc_defaults/*"),
         }
-        return {name: told[name] for name in (*REPORTED, *self.overrides) if name in told}
+        return picked(told, [*REPORTED, *self.overrides])
 
     # ---- actions ----
 

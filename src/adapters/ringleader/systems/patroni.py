@@ -15,21 +15,8 @@ from typing import Any
 from ringleader import Failed, Library, Option, Refused, Role, UsageError, action
 from ringleader.config import Tree, for_this_node, merged, yaml
 from ringleader.errors import wait_until
-from ringleader.formats.patroni import (
-    TIMEOUTS,
-    as_flags,
-    at,
-    is_yaml,
-    read_config,
-    read_overrides,
-)
-from ringleader.formats.postgres import (
-    HBA_LINES,
-    is_on,
-    parse_files,
-    program,
-    server_files,
-)
+from ringleader.formats.patroni import TIMEOUTS, as_flags, at, is_yaml, read_config, read_overrides
+from ringleader.formats.postgres import HBA_LINES, is_on, parse_files, program, server_files
 from ringleader.membership import (
     become_spare,
     began_as,

@@ -40,13 +40,7 @@ from ringleader.node import (
 )
 from ringleader.process import Process, Server, run_manager
 from ringleader.proxy import Proxy, proxies
-from ringleader.shared.redis import (
-    PORT,
-    REFUSAL,
-    USER,
-    RedisServers,
-    redis,
-)
+from ringleader.shared.redis import PORT, REFUSAL, USER, RedisServers, first_id, redis
 
 SENTINEL_PORT = 26379
 SENTINEL_SETTINGS = ("quorum", "down-after-milliseconds", "failover-timeout", "parallel-syncs")
@@ -220,9 +214,8 @@ class Redis(RedisServers):
             yield f"sentinel known-replica {self.master_name} {address_of(node)} {PORT}"
 
         for node in sentinel_nodes():
-            run_id = f"{NODES.index(node) + 1:02x}" * 20
             other = f"known-sentinel {self.master_name} {address_of(node)} {SENTINEL_PORT}"
-            yield f"sentinel {'myid' if node == NODE else other} {run_id}"
+            yield f"sentinel {'myid' if node == NODE else other} {first_id(node)}"
 
     def _write_files(self, master: str, knows_others: bool = False) -> None:
         follows = [] if master == IP else [f"replicaof {master} {PORT}"]

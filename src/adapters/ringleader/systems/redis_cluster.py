@@ -21,19 +21,11 @@ from ringleader.node import (
     write_lines,
 )
 from ringleader.process import Server
-from ringleader.shared.redis import (
-    PORT,
-    REFUSAL,
-    RedisServers,
-)
+from ringleader.shared.redis import PORT, REFUSAL, RedisServers, first_id
 
 BUS_PORT = 16379
 SLOTS = 16384
 SLOT = 158  # of the clients' key
-
-
-def first_id(node: str) -> str:
-    return f"{NODES.index(node) + 1:02x}" * 20
 
 
 class Entry:

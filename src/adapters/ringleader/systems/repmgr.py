@@ -8,8 +8,6 @@ import subprocess
 import threading
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from http import HTTPStatus
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from ringleader import Failed, Refused, Role, UsageError, action
 from ringleader.config import ConfigFile, for_this_node, merged, seconds
@@ -28,6 +26,7 @@ from ringleader.node import KIND, MEMBERS, NODE, NODES, NUMBER, RUN_DIR, SHORT, 
 from ringleader.options import with_prefix
 from ringleader.process import WANTED, Process, has_exited, output, run_manager, start_again
 from ringleader.proxy import Proxy, http_check
+from ringleader.shared.health_check import CHECK_PORT, serve_health_check
 from ringleader.shared.postgres import (
     DATA,
     PORT,
@@ -39,7 +38,6 @@ from ringleader.shared.postgres import (
 )
 from ringleader.systems import _remote_shell as remote_shell
 
-CHECK_PORT = 9200
 CONFIGURATION = RUN_DIR / "repmgr.conf"
 REPMGRD_WANTED = Mark("repmgrd-wanted", RUN_DIR)
 
@@ -101,18 +99,6 @@ def run_repmgrd() -> None:
         wait_until(lambda: REPMGRD_WANTED and Session(NODE))
         REPMGRD_WANTED.clear()
         subprocess.run(repmgrd_command())
-
-
-class PrimaryCheck(BaseHTTPRequestHandler):
-    """Answers HAProxy, as the usual script under xinetd does."""
-
-    def handle(self) -> None:
-        attempt(super().handle)
-
-    def do_HEAD(self) -> None:
-        is_primary = attempt(lambda: Session(NODE).is_primary())
-        self.send_response_only(HTTPStatus.OK if is_primary else HTTPStatus.SERVICE_UNAVAILABLE)
-        self.end_headers()
 
 
 class Repmgr(PostgresCluster):
@@ -278,9 +264,7 @@ class Repmgr(PostgresCluster):
         os.chdir("/")
         remote_shell.serve()
         threading.Thread(target=run_repmgrd, daemon=True).start()
-        if began_as("proxy"):
-            checks = ThreadingHTTPServer((NODE, CHECK_PORT), PrimaryCheck)
-            threading.Thread(target=checks.serve_forever, daemon=True).start()
+        serve_health_check(lambda: Session(NODE).is_primary())
 
         server = self.server(self.parameters)
         server.on_start = self._register_if_new

@@ -32,7 +32,7 @@ from ringleader.node import (
     log,
     write_lines,
 )
-from ringleader.options import with_prefix
+from ringleader.options import picked, with_prefix
 from ringleader.process import RESTART_RULES, Process, Server, output, start_again, stop_server
 from ringleader.proxy import Proxy, http_check, proxies
 from ringleader.shared import etcd
@@ -378,7 +378,7 @@ class Vault(System):
             known |= {f"autopilot.{name}": value for name, value in autopilot.items()}
 
         names = "storage", "autopilot.server_stabilization_time", *self.given_settings()
-        return {name: known[name] for name in names if name in known}
+        return picked(known, names)
 
     def given_settings(self) -> Mapping[str, object]:
         given = {name: value for name, value in self.parameters.items() if name in STORAGE_TIMEOUTS}

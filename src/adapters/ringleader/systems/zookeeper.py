@@ -9,16 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ringleader import (
-    Client,
-    Failed,
-    Library,
-    Remedies,
-    Role,
-    System,
-    UsageError,
-    action,
-)
+from ringleader import Client, Failed, Library, Remedies, Role, System, UsageError, action
 from ringleader.config import for_this_node, seconds
 from ringleader.errors import add_failure, attempt, wait_until
 from ringleader.formats.zookeeper import kept_settings
@@ -38,6 +29,7 @@ from ringleader.node import (
     Mark,
     write_lines,
 )
+from ringleader.options import picked
 from ringleader.process import Server, require
 
 kazoo = Library("kazoo.client", errors=("KazooException",))
@@ -286,14 +278,11 @@ class ZooKeeper(System):
             return Role(mode, epoch, followed(), voters())
         return None if self.observes else Role("candidate", epoch)
 
-    def _reported(self, settings: Mapping[str, object]) -> Mapping[str, object]:
-        return {name: settings[name] for name in (*REPORTED, *self.overrides) if name in settings}
-
     def read_settings(self) -> Mapping[str, object]:
-        return self._reported(ask("conf", "="))
+        return picked(ask("conf", "="), [*REPORTED, *self.overrides])
 
     def given_settings(self) -> Mapping[str, object]:
-        return self._reported(self.zoo_cfg)
+        return picked(self.zoo_cfg, [*REPORTED, *self.overrides])
 
     def client(self) -> Client:
         return ZnodeClient(self.client_timeout_s)

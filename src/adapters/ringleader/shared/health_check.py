@@ -1,0 +1,29 @@
+"""Answers the proxies for a database that speaks no HTTP, as the usual script under xinetd does."""
+
+import threading
+from collections.abc import Callable
+from http import HTTPStatus
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+from ringleader.errors import attempt
+from ringleader.membership import began_as
+from ringleader.node import NODE
+
+CHECK_PORT = 9200
+
+
+def serve_health_check(takes_clients: Callable[[], bool]) -> None:
+    """Serves in the background, if there is a proxy. Several threads may ask at once."""
+
+    class Handler(BaseHTTPRequestHandler):
+        def handle(self) -> None:
+            attempt(super().handle)  # HAProxy resets its connections
+
+        def do_HEAD(self) -> None:
+            status = HTTPStatus.OK if attempt(takes_clients) else HTTPStatus.SERVICE_UNAVAILABLE
+            self.send_response_only(status)
+            self.end_headers()
+
+    if began_as("proxy"):
+        server = ThreadingHTTPServer((NODE, CHECK_PORT), Handler)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
