@@ -14,7 +14,7 @@ MISSING := $(or $(strip $(call absent,$(firstword $(CC))) $(call absent,$(PKG_CO
     $(foreach p,$(if $(NEEDS_FULL),$(PACKAGES) libxxhash,$(SHORT_PACKAGES)) $(if $(TESTING),cmocka),$(call lacking,$(p))))
 MISSING += $(if $(filter install,$(BUILDING)),$(call absent,lowdown))
 MISSING += $(if $(TESTING),$(call absent,prove) $(call absent,python3))
-MISSING += $(if $(filter test tty,$(BUILDING)),$(call absent,tmux))
+MISSING += $(if $(filter test,$(BUILDING)),$(call absent,tmux))
 MISSING += $(if $(call absent,apt-get),,$(if $(filter test,$(BUILDING)),$(call absent,redis-server) $(call absent,etcd) \
     $(call unimportable,redis) $(call unimportable,etcd3) $(call unimportable,yaml)))
 MISSING := $(strip $(MISSING))

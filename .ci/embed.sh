@@ -34,7 +34,7 @@ printf '%s\n' "$@" | sed -E "$naming" | sort | awk -v table="$table" -v classes=
     function title_of(file, line) {
         while ((getline line < file) > 0 && line ~ /^#!/) continue
         close(file)
-        sub(/^(# system:|# logs:|#|"""|\/\*) */, "", line)
+        sub(/^(# logs:|#|"""|\/\*) */, "", line)
         sub(/ \(The answer.*/, "", line)
         return line
     }

@@ -62,9 +62,6 @@ awk '
     /[ \t\r]$/ { complain("blanks at the end") }
     /[Ii]n sync with/ { complain("make both from one table, or assert that they agree") }
     /^ .*snprintf[(].*info(->|[.])text/ { complain("err_info_describe() of core/base/error.h") }
-    /"[^"]*((came|comes) home|(LEADER|ELECTION) token|abstains)/ && FILENAME !~ /^tests|include.core.election/ {
-        complain("a word of our own: say heartbeat, candidacy, vote (`?`, Words)")
-    }
     FILENAME ~ /^(src|include).core.election./ && tolower($0) ~ /(^|[^a-z])(programs?|systems?|logs|subjects?)([^a-z]|$)/ {
         complain("the election knows nothing of what else can be under test: see core/trace/subject.h")
     }

@@ -23,6 +23,7 @@ REPLACED = {
     r"cut off|cuts? the ring": "partition",
     r"watchers?": "Sentinel",
     r"muted?|deaf": "one-way partition",
+    r"(came|comes) home|abstains|(?-i:(LEADER|ELECTION) token)": "heartbeat, pre-vote, vote",
     r"struck off": "removed from the membership",
     r"dead": "down",
     r"(^ *|to )look:|^ *again:": "to replay:, to repeat:",
