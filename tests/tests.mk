@@ -45,10 +45,8 @@ CANDIDATES := $(foreach k,$(KINDS),$(TESTS_$(k)))
 saying = $(shell grep -lE '^(.|/[*]) $(1): ' $(CANDIDATES) /dev/null)
 containing = $(foreach t,$(CANDIDATES),$(if $(strip $(foreach o,$(1),$(findstring $o,$t))),$t))
 
-ifneq ($(ONLY),)
-TESTS := $(call containing,$(ONLY))
-else ifneq ($(SAYING),)
-TESTS := $(call saying,($(SAYING)))
+ifneq ($(ONLY)$(SAYING),)
+TESTS := $(call containing,$(ONLY)) $(if $(SAYING),$(call saying,($(SAYING))))
 else
 TESTS := $(filter-out $(if $(ALL),,$(call saying,slow)) $(if $(SAN),$(call saying,no sanitizer)),$(CANDIDATES))
 endif
@@ -86,8 +84,8 @@ pages: ## the examples and links of the README and the manual
 lint: ## the rules for the sources
 pages lint:
 	$(AGAIN) KINDS=$@
-chaos: ## the tests that say `threads:`, under ThreadSanitizer
-	$(AGAIN) SAN=tsan SAYING=threads
+chaos: ## the scenarios and the tests that say `threads:`, under ThreadSanitizer
+	$(AGAIN) SAN=tsan SAYING=threads ONLY=.ring
 prove: ## every row of the model checker's tables
 	$(AGAIN) ALL=1 TEST_TIMEOUT=3600 ONLY=oracles/prove/
 golden: ## write the outputs in transcripts and pages anew (then read the diff); ONLY=part-of-path
@@ -103,7 +101,7 @@ $(FUZZERS:%=%.search): %.search: %
 	    $<.found tests/stress/fuzz/corpus/$(notdir $<) > $<.log 2>&1 || { tail -n 40 $<.log; exit 1; }
 
 # ---- tools for people, each in its own folder -----------------------------------
-.PHONY: bench pictures mutate systems measure libraries claims outages
+.PHONY: soak bench pictures mutate systems measure libraries claims outages
 outages: all ## holds `explain` against random faults on real systems; ARGS='--systems etcd redis'
 	@RINGLEADER='$(PROGRAM)' tests/oracles/logs/truth.py --record build/outages $(ARGS)
 claims: all ## no false sentence in thousands of random runs; ARGS='--only story built-in:7'
@@ -114,7 +112,8 @@ mutate: ## does any test notice a changed rule; ARGS=quick for a sample
 systems: ## every real system and store that is installed is tried once; ARGS='NAME...'
 measure: ## surveys each installed real system, for the manual's tables; ARGS='NAME... -- OPTION...'
 libraries: ## how six lock libraries bear each fault: the manual's table; ARGS='NAME...'
-bench pictures mutate systems measure libraries: all
+soak: ## an hour of random keys and of `test`; ARGS='--minutes 5 etcd'
+soak bench pictures mutate systems measure libraries: all
 	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' TESTS='$(TESTS)' tests/tools/$@/run $(ARGS)
 
 # ---- style --------------------------------------------------------------------

@@ -40,7 +40,7 @@ static void delays_are_not_written_as_text(void) {
 /* The terminal may have given the text another width than curses has. */
 static void the_cursor_is_placed_anew_after_foreign_text(void) {
     const char *const args[] = {
-        "--engine", "sim", "--", "python3", "tests/data/nodes/speaks-many-languages.py", NULL
+        "--engine", "sim", "--", "python3", "tests/data/speaks-many-languages.py", NULL
     };
     pty_start(&pty, &(struct pty_setting){ 0 }, args);
     ok(pty_wait_ready(&pty) && pty_shows(&pty, "我是领导者"), "foreign text: wide characters");

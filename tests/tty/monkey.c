@@ -1,3 +1,4 @@
+/* threads: it runs under ThreadSanitizer, too. */
 /* Goal: no keys, in whatever order, make the dashboard crash, hang, leak or leave the
  * terminal raw.  Method: random ones from a seed: every code of the table of keys,
  * statements and nonsense at the prompt, pastes, clicks, resizes; on a real terminal with

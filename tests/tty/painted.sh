@@ -5,7 +5,7 @@
 set -u
 cd "$(dirname "$0")/../.." || exit 2
 program=$(realpath "${RINGLEADER:-build/ringleader}")
-polyglot=$PWD/tests/data/nodes/speaks-many-languages.py
+polyglot=$PWD/tests/data/speaks-many-languages.py
 export LC_ALL=C.UTF-8
 unset TMUX
 folder=$(mktemp -d)

@@ -1,3 +1,4 @@
+/* threads: it runs under ThreadSanitizer, too. */
 /* Random commands on real threads at ten times the speed, every event judged.
  *
  *   chaos [COMMANDS [FIRST_SEED [SEEDS]]]     defaults: 60 1 6

@@ -1,3 +1,4 @@
+/* threads: it runs under ThreadSanitizer, too. */
 /* Ten thousand kills and revivals leave threads, descriptors and memory as they were. */
 #include <unistd.h>
 

@@ -1,4 +1,4 @@
-/* tests/stress/fuzz/analysis.c - any bytes as the logs of up to four members: whatever they say, in
+/* Any bytes as the logs of up to four members: whatever they say, in
  * whatever order and by whatever clocks, the analysis keeps the promises of
  * logs/analyse/findings.h, and the brief answer keeps its length.
  *

@@ -1,4 +1,4 @@
-/* tests/stress/fuzz/fuzz.h - what every fuzz target defines.
+/* What every fuzz target defines.
  *
  * Returns 0.  Must not keep data, nor depend on an earlier call; it fails by
  * crashing (REQUIRE, ENSURE, abort, a sanitizer).

@@ -1,4 +1,4 @@
-/* tests/stress/fuzz/keys.c - any bytes as a script of keys.
+/* Any bytes as a script of keys.
  *
  * Nothing may crash; an error points into the text.
  */

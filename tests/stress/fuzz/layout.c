@@ -1,4 +1,4 @@
-/* tests/stress/fuzz/layout.c - any bytes as a log whose lines have to be restored.
+/* Any bytes as a log whose lines have to be restored.
  *
  * The rows come in the order of the text, and each names a line that the text has.
  */

@@ -1,4 +1,4 @@
-/* tests/stress/fuzz/logs.c - any bytes as a file of rules and, behind a line `%%`, as a log.
+/* Any bytes as a file of rules and, behind a line `%%`, as a log.
  *
  * Without such a line all is the log, and the rules are a few plain ones.  The facts keep the
  * promises of logs/read/fact.h, and do not depend on the pieces in which the bytes come.

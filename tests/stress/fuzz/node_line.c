@@ -1,4 +1,4 @@
-/* tests/stress/fuzz/node_line.c - any bytes as a line that a node's program wrote.
+/* Any bytes as a line that a node's program wrote.
  *
  * What is refused is refused in words that are safe to show; what is understood points into the
  * line and holds only nodes that there are.  The answer depends on the line alone.

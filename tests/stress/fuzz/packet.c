@@ -1,4 +1,4 @@
-/* tests/stress/fuzz/packet.c - any bytes as frames between two members, each behind two bytes of length.
+/* Any bytes as frames between two members, each behind two bytes of length.
  *
  * Nothing beyond a frame is read, whichever protocol reads it, and what is told is safe to show.
  */

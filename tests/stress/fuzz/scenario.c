@@ -1,4 +1,4 @@
-/* tests/stress/fuzz/scenario.c - any bytes as a scenario, and as a statement at the prompt.
+/* Any bytes as a scenario, and as a statement at the prompt.
  *
  * Nothing may crash; an error points into the text; what was understood reads the
  * same when printed and parsed again; completion offers only words that go on from

@@ -1,5 +1,5 @@
 #!/bin/bash
-# deep: more failing allocations, and all commands.
+# deep: more failing allocations, and not only in the commands that read or write a trace.
 # Every allocation of every command may fail: then the program says so and exits with 4, or nobody
 # notices.  Each command is played for each place at which it allocates (fail.c, beside).
 set -u
@@ -56,15 +56,12 @@ play() { # NUMBER COMMAND
     echo "$verdict $1 - ${2//$traces\//}"
 }
 
-# Those that keep a failure or have programs as nodes come last, and are played side by side.  The
-# programs are slow, so two need ALL=1; and the others have tried a locale that cannot be loaded.
+# Those that keep a failure or have programs as nodes come last, and are played side by side.
 count=0
 while read -r command; do
+    [[ -n ${ALL:-} || $command == *.jsonl* && $command != *--keep* ]] || continue
     count=$((count + 1))
-    if [[ -z ${ALL:-} && $command == *random*node.sh ]]; then
-        count=$((count - 1))
-    elif [[ $command == *node.sh ]]; then
-        [ -n "${ALL:-}" ] || export MEMORY_LOCALE=1
+    if [[ $command == *node.sh ]]; then
         play $count "$command" > beside.$count 2>&1 &
     elif [[ $command == *'--keep .'* ]]; then
         (mkdir $count && cd $count && play $count "$command") > beside.$count 2>&1 &

@@ -5,14 +5,12 @@
  * A place is a chain of calls that allocates.  At each, the first visit fails.
  *
  *   MEMORY_VISITS  so many of the first visits fail, and the last one
- *   MEMORY_LOCALE  the locale is loaded beforehand: the C library's allocations for it do not fail
  *   MEMORY_FAIL    only the allocation of this number fails, in this process: for a debugger
  *
  * Before main() the process forks; each child goes on into main(), the parent judges. */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <execinfo.h>
-#include <locale.h>
 #include <stdatomic.h>
 #include <stdbool.h>
 #include <stdint.h>
@@ -175,8 +173,6 @@ __attribute__((constructor)) static void play_all(void) {
     unsetenv("LD_PRELOAD");
     places = shared(PLACES_MAX * sizeof *places);
     (void)backtrace((void *[1]){ NULL }, 1); /* the first one allocates */
-    if (getenv("MEMORY_LOCALE") != NULL && setlocale(LC_CTYPE, "C.UTF-8") != NULL)
-        setlocale(LC_CTYPE, "C");
     counts = shared(sizeof *counts);
     fault.number = one != NULL ? atol(one) : 0;
     if (one != NULL || !play(fault, &wanted))

@@ -1,3 +1,4 @@
+/* threads: it runs under ThreadSanitizer, too. */
 /* The search sees every state of a model once, with any number of threads and while its table
  * grows.  The model here is a grid, on which a move goes one step right or down. */
 #include "bench/explore/search.h"

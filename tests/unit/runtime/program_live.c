@@ -1,3 +1,4 @@
+/* threads: it runs under ThreadSanitizer, too. */
 /* Programs in real time: real processes on real pipes, most of them with a node A that differs. */
 #include <stdatomic.h>
 #include <sys/resource.h>

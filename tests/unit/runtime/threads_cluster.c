@@ -1,3 +1,4 @@
+/* threads: it runs under ThreadSanitizer, too. */
 /* The built-in election on real threads: faults, the order of events, threads and descriptors. */
 #include <fcntl.h>
 #include <signal.h>

@@ -1,3 +1,4 @@
+/* threads: it runs under ThreadSanitizer, too. */
 /* When the system refuses a thread, memory or a descriptor, the error is clear and nothing leaks.
  */
 #include <errno.h>

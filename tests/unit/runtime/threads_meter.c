@@ -1,3 +1,4 @@
+/* threads: it runs under ThreadSanitizer, too. */
 /* The core meter keeps files open from one reading to the next.  It must still see threads and
  * processes come and go, and give all descriptors back. */
 #include <signal.h>

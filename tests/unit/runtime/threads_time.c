@@ -1,3 +1,4 @@
+/* threads: it runs under ThreadSanitizer, too. */
 /* Cluster time can pause, step and change its speed, and leaves out a suspension.  First the pacer
  * alone, then a cluster on threads. */
 #include <time.h>
