@@ -22,12 +22,12 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
 #include "tui/model/next_run.h"
+#include "tui/model/past.h"
 #include "tui/model/pending.h"
-#include "tui/model/playback.h"
 #include "tui/model/playhead.h"
 #include "tui/model/speed.h"
 #include "tui/model/worlds.h"
-#include "tui/pages/menu_worlds.h"
+#include "tui/pages/menu_library.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/screen.h"
 #include "tui/script.h"
@@ -200,7 +200,7 @@ static void turn(struct dashboard *d) {
         intake_events(d);
     }
 
-    playback_advance(d);
+    past_play(d);
     pending_continue(d);
     if (keys)
         take_keys(d);

@@ -19,7 +19,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
 #include "tui/model/next_run.h"
-#include "tui/model/playback.h"
+#include "tui/model/past.h"
 #include "tui/pages/screen.h"
 #include "tui/terminal/codes.h"
 #include "tui/tui_options.h"

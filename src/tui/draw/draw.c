@@ -142,3 +142,11 @@ int draw_lines(struct cells *cells, struct rect rect, int row, enum style style,
 
     return row;
 }
+
+void pen_write(struct pen *self, enum style style, const char *piece, int gap) {
+    if (self->col + text_columns(piece) > self->rect.cols)
+        pen_break(self);
+    if (self->cells != NULL)
+        draw_text_cut(self->cells, self->rect, self->row, self->col, self->rect.cols, style, piece);
+    self->col += text_columns(piece) + gap;
+}

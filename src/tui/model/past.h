@@ -1,4 +1,4 @@
-/* Moves the screen to a moment of the past, and back to the present. */
+/* Moves the screen to a moment of the past, plays on from there, and returns to the present. */
 #pragma once
 
 #include <stdint.h>
@@ -9,3 +9,6 @@ struct dashboard;
 void past_go_to(struct dashboard *d, int64_t t_us);
 /* Returns to the present; in a recording, goes to its end.  In the present it refuses. */
 void past_leave(struct dashboard *d);
+
+/* Moves the playhead by the real time that has passed, if it plays. */
+void past_play(struct dashboard *d);

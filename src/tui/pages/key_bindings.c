@@ -14,9 +14,7 @@
 #include "tui/model/worlds.h"
 #include "tui/pages/menu_faults.h"
 #include "tui/pages/menu_library.h"
-#include "tui/pages/menu_worlds.h"
 #include "tui/pages/save.h"
-#include "tui/pages/save_report.h"
 #include "tui/widgets/key.h"
 
 /* Switches the second world, a cluster beside the first for comparison, on or off; or opens the

@@ -14,7 +14,6 @@
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
-#include "tui/draw/pen.h"
 #include "tui/draw/style.h"
 #include "tui/model/course.h"
 #include "tui/model/dashboard.h"

@@ -1,6 +1,6 @@
-/* Two menus: the library of scenarios (built-in lessons and failures, and the user's own files),
- * and the elections, which are the built-in one and the gallery of other algorithms.  A choice
- * in either starts a new run in place of this one. */
+/* The menus that start a cluster.  The library has the scenarios: built-in lessons and failures,
+ * and the user's own files.  A choice there, or among the elections, starts a new run in place of
+ * this one.  The second world runs beside the first and gets the same faults, for comparison. */
 #include "tui/pages/menu_library.h"
 
 #include <glob.h>
@@ -10,15 +10,23 @@
 #include "core/base/error.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
+#include "core/election/quorum.h"
 #include "core/scenario/setting.h"
+#include "core/trace/subject.h"
 #include "runtime/io/builtin.h"
+#include "runtime/session/catalog.h"
+#include "runtime/session/second_run.h"
 #include "runtime/session/setup.h"
+#include "runtime/session/subject_session.h"
 #include "runtime/threads/sys.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
 #include "tui/model/next_run.h"
 #include "tui/model/progress.h"
+#include "tui/model/worlds.h"
 #include "tui/pages/page_menu.h"
+#include "tui/pages/page_prompt.h"
+#include "tui/subject_tui.h"
 #include "tui/widgets/touch.h"
 
 static char sources[MENU_ROWS_MAX][TYPED_BYTES]; /* what each row opens */
@@ -112,6 +120,11 @@ void menu_library(struct dashboard *d) {
     menu_open(d, "library: ✓ done, ▸ next", open_scenario, fill);
 }
 
+static void add_gallery(struct menu *menu) {
+    for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
+        menu_add(menu, gallery[i].name, gallery[i].title);
+}
+
 /* Restarts the run with the chosen election.  Row 0 is the built-in one, which needs no program. */
 static void choose_election(struct dashboard *d, const struct menu *menu) {
     struct settings over;
@@ -128,6 +141,40 @@ void menu_elections(struct dashboard *d) {
     struct menu *menu =
         menu_open(d, "restart with another election algorithm", choose_election, NULL);
     menu_add(menu, "ringleader", "The built-in ring election, with a quorum and leases.");
-    for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
-        menu_add(menu, gallery[i].name, gallery[i].title);
+    add_gallery(menu);
+}
+
+/* Starts the chosen world; a row's name is an argument of the `:beside` command.  The last row
+ * instead opens the prompt, for the user to type one. */
+static void choose_world(struct dashboard *d, const struct menu *menu) {
+    struct settings over;
+    struct statement_error error;
+    /* The names are our own, so the error is not looked at. */
+    if (menu->at == menu->count - 1)
+        prompt_begin(d, "beside ");
+    else if (second_run_parse(&over, menu->row[menu->at].name, &error))
+        worlds_choose(d, &over);
+}
+
+static void offer_simulated(struct menu *menu) {
+    for (int i = 0; i < QUORUM_COUNT; i++)
+        menu_add(menu, text_temp("quorum %s", quorum_table[i].name),
+                 text_temp("The built-in election: %s", quorum_table[i].help));
+    add_gallery(menu);
+}
+
+void menu_worlds(struct dashboard *d) {
+    const struct subject *subject = d->session->header.subject;
+    const struct catalog *catalog = subject_session_of(subject)->catalog;
+    struct menu *menu =
+        menu_open(d, "choose a second cluster; it gets the same faults", choose_world, NULL);
+
+    for (int i = 0; catalog != NULL && catalog->entries[i].name != NULL; i++)
+        menu_add(menu, catalog->entries[i].name, catalog->entries[i].title);
+    if (!subject->runs_in_real_time)
+        offer_simulated(menu);
+
+    menu_add(menu, subject_phrase(subject, PHRASE_OTHER_CLUSTER),
+             !sys_has_processes() ? "Type its settings: lease 4s, nodes 3"
+                                  : subject_phrase(subject, PHRASE_OTHER_CLUSTER_HELP));
 }

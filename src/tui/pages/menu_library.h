@@ -1,4 +1,4 @@
-/* The menus of scenarios and of elections. */
+/* The menus of scenarios, of elections and of second worlds. */
 #pragma once
 
 #include "tui/model/dashboard.h"
@@ -7,3 +7,7 @@
 void menu_library(struct dashboard *d);
 /* Opens the menu that restarts the ring with another election. */
 void menu_elections(struct dashboard *d);
+
+/* Opens the menu of second worlds: the subject's catalog, and beside a simulated cluster the
+ * quorums and elections. */
+void menu_worlds(struct dashboard *d);

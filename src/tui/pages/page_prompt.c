@@ -43,12 +43,10 @@
 #include "tui/model/speed.h"
 #include "tui/model/worlds.h"
 #include "tui/pages/menu_library.h"
-#include "tui/pages/menu_worlds.h"
 #include "tui/pages/page_glossary.h"
 #include "tui/pages/page_job.h"
 #include "tui/pages/pages.h" /* prompt_page */
 #include "tui/pages/save.h"
-#include "tui/pages/save_report.h"
 #include "tui/subject_tui.h"
 #include "tui/terminal/codes.h"
 #include "tui/themes.h"

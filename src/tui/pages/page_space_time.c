@@ -27,7 +27,6 @@
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
 #include "tui/draw/look.h"
-#include "tui/draw/pen.h"
 #include "tui/draw/style.h"
 #include "tui/keys/key_navigation.h"
 #include "tui/model/answer.h"
