@@ -52,13 +52,6 @@ struct tui_options {
     bool force;           /* files of another kind may be replaced */
 };
 
-/* Does a new run begin at a moment that the simulator has to reach first? */
-static inline bool tui_options_name_moment(const struct tui_options *self) {
-    if (self->recorded)
-        return false; /* its moment is one of the recording */
-    return self->has_at;
-}
-
 /* Which files the dashboard's outputs may replace. */
 static inline struct overwrite_policy tui_options_overwrite_policy(const struct tui_options *self) {
     return (struct overwrite_policy){

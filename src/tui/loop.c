@@ -152,7 +152,7 @@ static int wait_ms(const struct dashboard *d) {
     int64_t due_us = answer_ends_us(d);
     if (d->changed || loop.unpainted)
         due_us = time_min(due_us, d->drawn_us + FRAME_MIN_US);
-    if (!d->ended && !d->playhead->recorded) { /* even paused: events of a step still come */
+    if (d->live && !d->ended) { /* even paused: events of a step still come */
         /* The player has lines if a scenario was started, and these must be carried out on time. */
         const bool plays = !d->paused && d->session->player.count > 0;
         due_us = time_min(due_us, d->taken_us + (plays ? SCENARIO_US : frame_us));
@@ -196,7 +196,7 @@ static void turn(struct dashboard *d) {
         dashboard_update_view(d);
     } else if (d->seeking) {
         seek_continue(d);
-    } else if (!d->playhead->recorded) {
+    } else if (d->live) {
         intake_events(d);
     }
 
@@ -324,8 +324,8 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
     loop.cast = cast;
     d->changed = true;
     /* Suggest some keys, but only to a person who may act and has no scenario to follow. */
-    d->first_start = first && !d->session->recorded && !d->readonly && !d->scripted &&
-                     d->session->player.count == 0;
+    d->first_start =
+        first && d->live && !d->readonly && !d->scripted && d->session->player.count == 0;
 
     if (first && *warning != '\0') {
         answer_refuse(d, "%s", warning);

@@ -392,7 +392,7 @@ void script_play(struct dashboard *d) {
     /* The limit lets the frame loop draw and take signals during a long run of keys. */
     for (int i = 0; i < STEPS_PER_TURN && d->scripted && !d->over; i++) {
         /* A recording has no present; there the time that passes is that of the playback. */
-        const int64_t cluster_us = d->playhead->recorded ? d->playhead->t_us : d->present_us;
+        const int64_t cluster_us = d->live ? d->present_us : d->playhead->t_us;
         if (!step.playing && !read_step()) {
             d->scripted = false;
             d->over = !display_has_terminal(); /* no key would ever come */

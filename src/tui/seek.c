@@ -47,7 +47,7 @@ void seek_continue(struct dashboard *d) {
 
 void seek_begin(struct dashboard *d) {
     const bool first = d->next->number == 1;
-    if (first && tui_options_name_moment(d->next->given)) {
+    if (first && d->live && d->next->given->has_at) {
         d->seeking = true;
         d->first_start = false;
         seek_continue(d);

@@ -63,7 +63,7 @@ struct dashboard {
     struct second_run *second; /* owned; NULL: there is one world */
     int64_t present_us;        /* cluster time now, wherever the screen is looking */
     bool up_to_date;           /* all that happened by then is in the history */
-    bool live;                 /* false: a recording is shown */
+    bool live;                 /* false: a recording is shown, which is always in the past */
     bool reading;              /* the recording is not fully read yet */
     bool seeking;              /* on the way to the time of --at */
     bool readonly;             /* keys may not act on the cluster */
@@ -156,7 +156,7 @@ static inline const struct scenario *dashboard_scenario(const struct dashboard *
 
 /* True if only a key would move the time that is shown. */
 static inline bool dashboard_time_is_stopped(const struct dashboard *d) {
-    return d->playhead->past ? !d->playhead->playing : !d->live || d->paused || d->ended;
+    return d->playhead->past ? !d->playhead->playing : d->paused || d->ended;
 }
 
 /* Is a page of a lesson on the screen?  If so, *out is that page. */

@@ -60,7 +60,7 @@ void key_pause(struct dashboard *d) {
     struct playhead *head = d->playhead;
     if (head->past) {
         head->playing = !head->playing;
-        if (head->playing && head->recorded && head->t_us >= head->last_us)
+        if (head->playing && !d->live && head->t_us >= head->last_us)
             playhead_to(head, 0);
         /* The playback counts real time from here. */
         d->played_us = d->real_us;

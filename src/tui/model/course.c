@@ -18,7 +18,7 @@ enum { NO_LESSON = -1 };
 
 /* Returns the built-in scenario that this run was opened with, or NULL. */
 static const struct builtin *opened_builtin(const struct dashboard *d) {
-    if (d->next == NULL || d->session->recorded || next_source(d->next) == NULL)
+    if (!d->live || next_source(d->next) == NULL)
         return NULL;
     return builtin_find(next_source(d->next));
 }

@@ -2,6 +2,7 @@
 #include "tui/model/dashboard.h"
 
 #include "core/base/error.h"
+#include "core/base/time.h"
 #include "core/scenario/player.h"
 #include "tui/model/answer.h"
 #include "tui/model/playhead.h"
@@ -10,7 +11,7 @@
 const char *dashboard_why_not_act(const struct dashboard *d) {
     if (d->readonly)
         return "--readonly: keys that act on the cluster do nothing";
-    if (d->session->recorded)
+    if (!d->live)
         return "this is a recording: it can be looked at, but not changed";
     if (!d->ended)
         return NULL;
@@ -30,13 +31,13 @@ bool dashboard_may_act(struct dashboard *d) {
 }
 
 int64_t dashboard_newest_us(const struct dashboard *d) {
-    const int64_t newest = d->playhead->recorded ? d->playhead->last_us : d->present_us;
-    return newest > d->now_us ? newest : d->now_us;
+    const int64_t newest = d->live ? d->present_us : d->playhead->last_us;
+    return time_max(newest, d->now_us);
 }
 
 size_t dashboard_shown_events(const struct dashboard *d) {
     const struct playhead *playhead = d->playhead;
-    return playhead->past || playhead->recorded ? playhead->folded : playhead->history.count;
+    return playhead->past ? playhead->folded : playhead->history.count;
 }
 
 void dashboard_update_view(struct dashboard *d) {

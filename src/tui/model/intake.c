@@ -80,7 +80,7 @@ void intake_events(struct dashboard *d) {
 
     lesson_follow(d);
     /* Only a cluster that still runs has a clock whose speed can be set. */
-    if (!d->ended && !d->playhead->recorded)
+    if (d->live && !d->ended)
         speed_update(d);
     dashboard_update_view(d);
     if (!d->ended)

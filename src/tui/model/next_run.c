@@ -147,7 +147,7 @@ static bool prepare(struct next_run *self) {
 
     /* --at names a moment of the first run, and only the simulator comes to the same moment
      * again. */
-    if (self->number == 1 && tui_options_name_moment(self->given)) {
+    if (self->number == 1 && self->given->has_at) {
         self->header.engine = ENGINE_SIM;
         if (self->header.subject->runs_in_real_time ||
             (settings_have(&settings, SETTING_ENGINE) && settings.engine != ENGINE_SIM))
@@ -285,7 +285,7 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
 /* Returns whether this run may be replaced by another, and answers why if not.  It may not when
  * a trace is replayed, or under --readonly. */
 static bool may_begin(struct dashboard *d) {
-    if (d->next->given->recorded)
+    if (!d->live)
         return answer_refuse(d, "this is a recording: ringleader SCENARIO");
     /* Under --readonly, dashboard_may_act() words the refusal. */
     return !d->readonly || dashboard_may_act(d);

@@ -122,10 +122,8 @@ static int64_t last_row_us(const struct canvas *canvas) {
     const struct story *story = &d->view->story;
     const struct state *ring = d->view->state;
     const uint8_t leader = state_leader(ring, d->now_us);
-    /* A run that is not live and is shown at its end is a still picture of that moment. */
-    const bool is_snapshot = !d->live && !d->playhead->past;
     int64_t us = d->now_us;
-    if (state.newest || is_snapshot || story->count == 0)
+    if (state.newest || story->count == 0)
         return us;
     /* Once a node leads steadily, the window ends one row after it took its role.  Without a leader
      * or any message under way, the last step of the story is put in the middle. */
@@ -140,8 +138,7 @@ static int64_t last_row_us(const struct canvas *canvas) {
 }
 
 /* Works out where the parts of the page are and which time the window shows; `cells` stays NULL.
- * It also forgets a picked event that
- * has dropped out of the history. */
+ * It also forgets a picked event that has dropped out of the history. */
 static struct canvas lay_out(const struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     struct canvas canvas = { .d = d };

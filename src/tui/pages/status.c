@@ -73,7 +73,7 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
     struct text text = strip_begin(strip, 5, style);
     speed_describe(d, &text);
     /* A replay has its time in the first item already. */
-    if (past && !d->live)
+    if (!d->live)
         return;
 
     const bool exact = past || (d->paused && !d->ended);
@@ -349,9 +349,7 @@ static void add_remedy(const struct dashboard *d, enum remedy remedy, struct tex
         text_add(out, "; y explains why");
     if (remedy == REMEDY_NONE || remedy == REMEDY_ASK_WHY)
         return;
-    /* The user cannot act on a recording, a read-only or finished run, or the present from the
-     * past. */
-    if (!d->live || d->readonly || d->ended || d->playhead->past)
+    if (d->playhead->past || dashboard_why_not_act(d) != NULL)
         return;
 
     if (remedy == REMEDY_HEAL) {
