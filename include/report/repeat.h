@@ -36,6 +36,11 @@ void repeat_add_scenario(struct document *document, const struct command_line *l
 
 /* ---- as a file ---- */
 
+/* Returns the time in a scenario of t_us in the run.  A scenario's time begins when the cluster is
+ * ready.  Only the simulator is exact, so other times are rounded down to milliseconds. */
+int64_t repeat_scenario_us(const struct state *state, const struct trace_header *header,
+                           int64_t t_us);
+
 /* Returns why the commands of a record would not repeat its run, or NULL if they would. */
 const char *repeat_why_not(const struct run_record *record);
 

@@ -293,12 +293,16 @@ const char *repeat_why_not(const struct run_record *record) {
     return phrases_of(header).unrepeatable;
 }
 
-/* Prints a statement at a time of the run.  A scenario's time begins when the cluster is ready. */
+int64_t repeat_scenario_us(const struct state *state, const struct trace_header *header,
+                           int64_t t_us) {
+    t_us = time_max(time_minus(t_us, state->ready_us), 0);
+    return header->engine == ENGINE_SIM ? t_us : t_us - t_us % US_PER_MS;
+}
+
+/* Prints a statement at a time of the run. */
 static void print_timed(FILE *out, const struct run_record *record, int64_t t_us,
                         const char *statement) {
-    t_us = time_max(time_minus(t_us, record->state.ready_us), 0);
-    if (record->header.engine != ENGINE_SIM)
-        t_us -= t_us % US_PER_MS;
+    t_us = repeat_scenario_us(&record->state, &record->header, t_us);
     print(out, "%s %s\n", short_duration(t_us).data, statement);
 }
 

@@ -15,7 +15,6 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
 #include "tui/model/lesson.h"
-#include "tui/model/limits.h"
 #include "tui/model/pending.h"
 #include "tui/pages/timeline.h"
 #include "tui/seek.h"
@@ -81,10 +80,9 @@ static bool lesson_takes(struct dashboard *d, int *code) {
 /* Offers a key to the lesson, unless a sheet or dialog is open.  If the reader has left the
  * lesson's track, Enter returns to it.  The result and *code are those of lesson_takes(). */
 static bool lesson_key(struct dashboard *d, int *code) {
-    struct text ignored = text_local(ANSWER_BYTES);
     if (d->on_top_count > 0)
         return false;
-    if (*code != CODE_ENTER || !lesson_off_track(d, &ignored))
+    if (*code != CODE_ENTER || !lesson_is_off_track(d))
         return lesson_takes(d, code);
 
     lesson_return(d);

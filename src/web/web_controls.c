@@ -204,13 +204,12 @@ struct lesson_buttons {
 static struct lesson_buttons follow_lesson(const struct dashboard *d,
                                            struct shown_controls shown[PLACES]) {
     struct player_page page;
-    struct text off_track = text_local(ANSWER_BYTES);
     if (d->on_top_count > 0 || !(dashboard_shows_lesson(d) || course_waits(d)))
         return (struct lesson_buttons){ .asked = -1 };
 
     shown[PLACES - 1] = (struct shown_controls){ CODE_ENTER, LESSON_CONTINUE, true };
     /* If the screen is not as the lesson expects, Enter has to lead back first. */
-    if (!player_page(&d->session->player, d->present_us, &page) || lesson_off_track(d, &off_track))
+    if (!dashboard_scenario_step(d, &page) || lesson_is_off_track(d))
         return (struct lesson_buttons){ .asked = -1 };
 
     if (page.wants == PAGE_COMMAND || page.wants == PAGE_KEY)
@@ -408,7 +407,7 @@ static void write_story(const struct story *story, const char *before, struct wr
 static void write_lesson(const struct dashboard *d, struct writer *json) {
     struct player_page page;
     struct text words = text_local(SHEET_BYTES), wants = text_local(ANSWER_BYTES);
-    if (!dashboard_shows_lesson(d) || !player_page(&d->session->player, d->present_us, &page))
+    if (!dashboard_lesson_page(d, &page))
         return;
 
     lesson_pane_add_text(&page, &words);

@@ -1,6 +1,7 @@
 /* The colours and attributes of each style, by theme and by what the terminal can show. */
 #pragma once
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "tui/draw/style.h"
@@ -14,6 +15,9 @@ struct theme_look {
     int16_t fg, bg;     /* below 8 or 256, by depth; or THEME_DEFAULT */
     uint8_t attributes; /* THEME_BOLD | ... */
 };
+
+/* False if the environment has a NO_COLOR (no-color.org) that is not empty. */
+bool theme_may_use_colours(void);
 
 /* How a style is shown in this theme, on a terminal of this depth. */
 struct theme_look theme_look(enum theme theme, enum depth depth, enum style style);

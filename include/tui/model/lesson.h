@@ -38,8 +38,11 @@ struct lesson {
 void lesson_follow(struct dashboard *d);
 /* Interrupts a lesson whose page does not allow these commands of the reader. */
 void lesson_before_act(struct dashboard *d, const struct command *commands, int count);
-/* Does the screen differ from what the lesson expects?  Adds how, and what Enter does. */
-bool lesson_off_track(const struct dashboard *d, struct text *out);
+/* Does the screen differ from what the lesson expects? */
+bool lesson_is_off_track(const struct dashboard *d);
+
+/* Likewise, and adds how it differs and what Enter does. */
+bool lesson_describe_off_track(const struct dashboard *d, struct text *out);
 /* The second run has failed: a lesson that uses it goes on without. */
 void lesson_lose_world(struct dashboard *d);
 /* Starts an interrupted lesson again.  Otherwise it shows the screen that the lesson expects, and

@@ -21,7 +21,7 @@ void lesson_pane_name_button(const struct dashboard *d, const struct player_page
 bool lesson_pane_explains(const struct dashboard *d);
 /* Rows for the lesson's page, the same for all of up to three lines; 0: there is none. */
 int lesson_pane_rows(const struct dashboard *d);
-/* What the reader of a lesson should do.  True: return to it first (lesson_off_track()). */
+/* What the reader of a lesson should do.  True: return to it first (lesson_is_off_track()). */
 bool lesson_pane_describe_request(const struct dashboard *d, const struct player_page *page,
                                   struct text *out);
 /* Draws the lesson's page and its request, if a lesson plays.  If the text does not fit, its last

@@ -3,7 +3,6 @@
 #include "tui/draw/ansi.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/text.h"
@@ -21,9 +20,7 @@ _Static_assert(2 * STYLE_COUNT <= 64, "a set of looks fits into 64 bits");
 
 /* Appends the sequence that selects the cell's attributes and colours (SGR). */
 static void add_sgr(struct text *out, const struct cell *cell, enum theme theme) {
-    /* By convention, a NO_COLOR that is not empty turns colours off. */
-    const char *no_color = getenv("NO_COLOR");
-    const enum depth depth = no_color != NULL && no_color[0] != '\0' ? DEPTH_MONO : DEPTH_256;
+    const enum depth depth = theme_may_use_colours() ? DEPTH_256 : DEPTH_MONO;
     const struct theme_look look = theme_look(theme, depth, (enum style)cell->style);
 
     /* SGR 0 resets everything; 38;5 and 48;5 select the text's and the background's colour. */

@@ -3,6 +3,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdlib.h>
 
 #include "core/base/macros.h"
 #include "core/base/require.h"
@@ -23,6 +24,11 @@ static const struct {
     STYLES(X)
 #undef X
 };
+
+bool theme_may_use_colours(void) {
+    const char *no_color = getenv("NO_COLOR");
+    return no_color == NULL || no_color[0] == '\0';
+}
 
 static bool is_light(enum theme theme) {
     return theme == THEME_LIGHT || theme == THEME_COLOUR_BLIND_LIGHT;

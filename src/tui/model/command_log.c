@@ -335,15 +335,6 @@ static void write_damage(const struct recorded *row, FILE *out) {
           property_title(row->property), row->text);
 }
 
-/* Returns the time in a scenario of t_us in the run.  A scenario's time starts when the cluster
- * is ready (ready_us; 0 without a start-up).  Only the simulator is exact, so other times are
- * rounded down to milliseconds. */
-static int64_t scenario_us(const struct state *state, const struct trace_header *header,
-                           int64_t t_us) {
-    t_us = time_max(time_minus(t_us, state->ready_us), 0);
-    return header->engine == ENGINE_SIM ? t_us : t_us - t_us % US_PER_MS;
-}
-
 /* Writes a line that keeps the run going until a little after the last violation, unless the last
  * command is late enough.  The expectations alone might all be met before it. */
 static void write_wait_for_damage(const struct command_log *self, const struct state *state,
@@ -357,7 +348,7 @@ static void write_wait_for_damage(const struct command_log *self, const struct s
     if (until_us <= self->commanded_us)
         return;
 
-    const int64_t seconds = scenario_us(state, header, until_us) / US_PER_S + 1;
+    const int64_t seconds = repeat_scenario_us(state, header, until_us) / US_PER_S + 1;
     print(out, "%s note the damage had happened by now\n", short_duration(seconds * US_PER_S).data);
 }
 
@@ -474,7 +465,7 @@ void command_log_write(const struct command_log *self, const struct state *state
             continue;
         }
 
-        const int64_t t_us = scenario_us(state, header, row->t_us);
+        const int64_t t_us = repeat_scenario_us(state, header, row->t_us);
         struct text text = text_local(500);
         if (row->kind == RECORDED_COMMAND)
             roles_print(&row->roles, &row->command, header, &text);

@@ -8,7 +8,6 @@
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/lesson.h"
-#include "tui/model/limits.h"
 #include "tui/model/next_run.h"
 #include "tui/model/progress.h"
 
@@ -59,10 +58,8 @@ static bool is_through(const struct player *player) {
 /* Returns whether the screen shows the last page of the course's current scenario, and shows
  * it as the lesson expects.  A scenario that `:play` has started is not part of the course. */
 static bool is_on_last_page(const struct dashboard *d) {
-    struct text ignored = text_local(ANSWER_BYTES);
     return current_lesson(d) != NO_LESSON && d->played.scenario == NULL &&
-           dashboard_shows_lesson(d) && is_through(&d->session->player) &&
-           !lesson_off_track(d, &ignored);
+           dashboard_shows_lesson(d) && is_through(&d->session->player) && !lesson_is_off_track(d);
 }
 
 bool course_waits(const struct dashboard *d) {
@@ -133,10 +130,9 @@ void course_follow(struct dashboard *d) {
     struct player_page page;
     if (d->next->begins)
         return; /* d->next describes the next run already */
-    const bool plays = player_page(player, d->present_us, &page);
-
+    const bool plays = dashboard_lesson_page(d, &page);
     /* Go on if all lines are done, or the last page of text is shown (`step` of `steps`). */
-    if (!is_through(player) && !(plays && page.line_count > 0 && page.step == page.steps))
+    if (!is_through(player) && !(plays && page.step == page.steps))
         return;
 
     const bool own = d->played.scenario == NULL;

@@ -14,6 +14,7 @@
 #include "runtime/session/second_run.h"
 #include "runtime/session/session.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/limits.h"
 #include "tui/model/next_run.h"
 #include "tui/model/past.h"
 #include "tui/model/speed.h"
@@ -55,7 +56,7 @@ static bool is_blocked(const struct dashboard *d, const struct player_page *page
     return d->paused && !d->playhead->past && (page->wants == PAGE_EVENT || due_later);
 }
 
-bool lesson_off_track(const struct dashboard *d, struct text *out) {
+bool lesson_describe_off_track(const struct dashboard *d, struct text *out) {
     const struct lesson *lesson = &d->lesson;
     struct player_page page;
     if (!dashboard_lesson_page(d, &page))
@@ -74,6 +75,11 @@ bool lesson_off_track(const struct dashboard *d, struct text *out) {
     }
 
     return out->data[0] != '\0';
+}
+
+bool lesson_is_off_track(const struct dashboard *d) {
+    struct text ignored = text_local(ANSWER_BYTES);
+    return lesson_describe_off_track(d, &ignored);
 }
 
 /* Shows the screen that the lesson expects. */

@@ -110,7 +110,7 @@ void speed_set(struct dashboard *d, uint32_t permille) {
         return; /* even --readonly may play the past */
     /* A run in real time allows only a fixed speed for its past: its clock cannot be changed, and
      * it gets no automatic speed. */
-    if (d->session->header.subject->runs_in_real_time && (permille == 0 || !d->playhead->past)) {
+    if (runs_in_real_time(d) && (permille == 0 || !d->playhead->past)) {
         answer_refuse(d, "this cluster runs in real time; its past plays at any fixed speed");
         return;
     }
@@ -122,7 +122,7 @@ void speed_set(struct dashboard *d, uint32_t permille) {
         speed_apply(d);
     }
 
-    if (permille == 0 && !runs_in_real_time(d))
+    if (permille == 0)
         answer_with(d, "the speed is automatic: the clock slows down during an election");
 }
 

@@ -176,7 +176,7 @@ static bool describe_request(const struct dashboard *d, const struct player_page
                              struct text *out) {
     /* Each of these two adds its own request if it applies: the screen is not what the lesson
      * expects, or this is the last page, where the course says what Enter does. */
-    if (lesson_off_track(d, out))
+    if (lesson_describe_off_track(d, out))
         return true;
     if (course_describe_last_page(d, out))
         return false;
@@ -230,11 +230,10 @@ bool lesson_pane_describe_request(const struct dashboard *d, const struct player
 }
 
 bool lesson_pane_explains(const struct dashboard *d) {
-    struct text ignored = text_local(TEXT_BYTES);
     struct player_page page;
     /* The pages were not written for real time, and a riddle does not know what will happen. */
     return dashboard_lesson_page(d, &page) && page.wants != PAGE_RIDDLE &&
-           !d->view->header.subject->runs_in_real_time && !lesson_off_track(d, &ignored);
+           !d->view->header.subject->runs_in_real_time && !lesson_is_off_track(d);
 }
 
 /* Draws the pane's top line, with the name of the scenario and where the reader is in it:

@@ -68,7 +68,7 @@ static void set_groups(const struct node_set *side, uint8_t nodes) {
 /* Puts the leader and a minority into the first group, unless the user has chosen the groups.  The
  * leader may change while the dialog is open. */
 static void suggest_groups(const struct dashboard *d) {
-    if (!suggested || page_on_top(d) != &partition_page)
+    if (!suggested)
         return;
 
     const struct node_set minority = targets_minority(d);
@@ -105,10 +105,10 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct rect rect = layout->message;
     struct command command;
     struct text statement = text_local(96), meaning = text_local(80);
+    if (page_on_top(d) != &partition_page)
+        return;
     suggest_groups(d);
     if (d->answer_bad && d->answer[0] != '\0')
-        return;
-    if (page_on_top(d) != &partition_page)
         return;
 
     if (!partition_command(d, &command)) {
@@ -148,12 +148,8 @@ static bool open_partition(struct dashboard *d) {
 
     /* cuts_sides() fills in the connected groups, and returns their number. */
     suggested = cuts_sides(&cuts, side) == 1;
-    if (suggested) {
-        side[0] = targets_minority(d);
-        side[1] = set_minus(set_all(d->view->nodes), side[0]);
-    }
-
     set_groups(side, d->view->nodes);
+    suggest_groups(d);
     return true;
 }
 

@@ -142,21 +142,15 @@ static bool open_why(struct dashboard *d) {
     return true;
 }
 
-/* Adds an answer to a sheet, below `heading` unless that is NULL.  Each line gets the label and
- * style of its kind, such as a tick for a condition that held. */
-static void add_in_full(const struct dashboard *d, struct sheet *sheet, const char *heading,
-                        const struct why *why) {
+/* Adds an answer to a sheet.  Each line gets the label and style of its kind, such as a tick for a
+ * condition that held. */
+static void add_in_full(const struct dashboard *d, struct sheet *sheet, const struct why *why) {
     static const enum style styles[WHY_IS_COUNT] = {
         [WHY_IS_HELD] = STYLE_GOOD,    [WHY_IS_FAILED] = STYLE_BAD, [WHY_IS_BROKEN] = STYLE_BAD,
         [WHY_IS_RULE] = STYLE_KEY,     [WHY_IS_WHEN] = STYLE_KEY,   [WHY_IS_NOTE] = STYLE_WARN,
         [WHY_IS_WHAT_IF] = STYLE_WARN, [WHY_IS_SO] = STYLE_DIM,     [WHY_IS_SOURCE] = STYLE_DIM,
     };
-    /* The labels' column is 9 wide.  On a screen wider than the sheet, that is only as high as
-     * its lines need. */
     sheet->label_cols = 9;
-    sheet->shrinks = d->cols > SHEET_COLS;
-    if (heading != NULL)
-        sheet_line(sheet, STYLE_DIM, heading);
 
     for (const struct why_line *line = why->line; line < why->line + why->count; line++) {
         /* Each kind has a label in ASCII, which two of them replace by a glyph where possible. */
@@ -175,15 +169,12 @@ static void add_in_full(const struct dashboard *d, struct sheet *sheet, const ch
     }
 }
 
-/* Adds an answer about the built-in election as plain sentences, below `heading`.  A mark shows
- * which of them speak for what was asked, and which against. */
-static void add_plain(const struct dashboard *d, struct sheet *sheet, const char *heading,
-                      const struct why *whole) {
+/* Adds an answer about the built-in election as plain sentences.  A mark shows which of them speak
+ * for what was asked, and which against. */
+static void add_plain(const struct dashboard *d, struct sheet *sheet, const struct why *whole) {
     struct why why = *whole;
     why_make_plain(&why);
     sheet->label_cols = 2;
-    sheet->shrinks = d->cols > SHEET_COLS;
-    sheet_line(sheet, STYLE_DIM, heading);
 
     for (const struct why_line *line = why.line; line < why.line + why.count; line++) {
         if (line->kind == WHY_IS_SAYS)
@@ -200,15 +191,19 @@ static void add_plain(const struct dashboard *d, struct sheet *sheet, const char
 /* Adds the stored answers to the sheet: first about the node, then about the event. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     const bool is_plain = d->view->header.subject->has_known_rules && !state.shows_rule;
-    void (*const add)(const struct dashboard *, struct sheet *, const char *, const struct why *) =
+    void (*const add)(const struct dashboard *, struct sheet *, const struct why *) =
         is_plain ? add_plain : add_in_full;
     sheet->title = state.question;
-    add(d, sheet, text_temp("at %s, when you asked", words_moment(state.shown_us).data),
-        &state.of_node);
+    sheet->shrinks = d->cols > SHEET_COLS;
+
+    sheet_line(sheet, STYLE_DIM,
+               text_temp("at %s, when you asked", words_moment(state.shown_us).data));
+    add(d, sheet, &state.of_node);
 
     /* An empty line between the two answers. */
     sheet->row++;
-    add(d, sheet, state.event_heading, &state.of_event);
+    sheet_line(sheet, STYLE_DIM, state.event_heading);
+    add(d, sheet, &state.of_event);
 }
 
 /* Shows the rule behind the answers with all of its conditions, or hides it again. */

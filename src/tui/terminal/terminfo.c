@@ -114,8 +114,7 @@ void terminfo_close(void) {
 }
 
 enum depth terminfo_start_colours(int pairs) {
-    const char *no_color = getenv("NO_COLOR");
-    if (no_color != NULL && no_color[0] != '\0')
+    if (!theme_may_use_colours())
         return DEPTH_MONO;
     /* The themes need the 8 basic colours.  Pair 0 is reserved, so one more pair is needed. */
     if (!has_colors() || max_colors < 8 || max_pairs <= pairs)
