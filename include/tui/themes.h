@@ -1,4 +1,4 @@
-/* What the dashboard can look like, and what a screen can be saved as. */
+/* What the dashboard can look like. */
 #pragma once
 
 /* The themes: symbol, name.  Their colours are in tui/draw/theme.c. */
@@ -16,8 +16,5 @@ enum theme {
 #undef X
     THEME_COUNT
 };
-
-/* What a screen can be saved as. */
-enum picture_format { PICTURE_TEXT, PICTURE_ANSI, PICTURE_SVG };
 
 extern const char *const theme_names[]; /* ends with NULL */

@@ -8,7 +8,9 @@
 #include "tui/draw/cells.h"
 #include "tui/themes.h"
 
-/* Writes the screen to `out`.  Every format but PICTURE_SVG and PICTURE_ANSI is plain text. */
+enum picture_format { PICTURE_TEXT, PICTURE_ANSI, PICTURE_SVG };
+
+/* Writes the screen to `out`. */
 void picture_write(const struct cells *cells, enum picture_format format, enum theme theme,
                    FILE *out);
 /* The format that a file name's .txt, .ans or .svg stands for; false for other names. */

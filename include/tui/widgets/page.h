@@ -13,7 +13,7 @@
 #include "tui/widgets/line.h"
 
 enum page_kind {
-    PAGE_FULL,   /* fills the body; the keys for faults and time  work on it */
+    PAGE_FULL,   /* fills the body; the keys for faults and time work on it */
     PAGE_SHEET,  /* lies on top of a full page, until Esc or its own key closes it */
     PAGE_DIALOG, /* lies on top, and Esc cancels it */
     PAGE_INPUT,  /* a dialog in which text is typed; see input_open() */

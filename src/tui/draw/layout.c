@@ -4,8 +4,8 @@
 #include "tui/draw/cells.h"
 
 void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct layout *out) {
-    *out = (struct layout){ .rows_needed = nodes + 3, .cols_needed = LAYOUT_COLS_MIN };
-    out->too_small = rows < out->rows_needed || cols < out->cols_needed;
+    *out = (struct layout){ .rows_needed = nodes + 3 };
+    out->too_small = rows < out->rows_needed || cols < LAYOUT_COLS_MIN;
     if (out->too_small)
         return;
 

@@ -1,6 +1,4 @@
-/* The tables of the keys that pages share.
- *
- * A key has one row for each word that the footer may call it. */
+/* The tables of the keys that pages share. */
 #include "tui/pages/key_bindings.h"
 
 #include "tui/keys/key_faults.h"

@@ -44,8 +44,7 @@
 
 /* ---- the story ---- */
 
-/* Returns the style of a step's glyph.  Asking for votes has a candidate's colour if no votes
- * are needed. */
+/* Returns the style of a step's glyph. */
 static enum style step_style(const struct story_step *step) {
 #define X(symbol) STYLE_##symbol,
     static const enum style styles[] = { STORY_STYLES(X) };

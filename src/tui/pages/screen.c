@@ -113,7 +113,7 @@ void screen_draw(struct dashboard *d) {
     if (layout.too_small) {
         const bool q_quits = display_can_quit() && page_on_top(d) == &main_page;
         const char *needs =
-            text_temp("needs %dx%d, has %dx%d%s", layout.cols_needed, layout.rows_needed, d->cols,
+            text_temp("needs %dx%d, has %dx%d%s", LAYOUT_COLS_MIN, layout.rows_needed, d->cols,
                       d->rows, q_quits ? "; q quits" : "");
         /* The reason why a key was refused takes the place of the size. */
         const bool refused = d->answer_bad && d->answer[0] != '\0';

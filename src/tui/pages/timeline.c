@@ -23,7 +23,7 @@ static struct {
     int64_t span_us;
 } line;
 
-/* Returns the folded time at which a column begins, or for the one after the last the line's
+/* Returns the time at which a column begins, or for the one after the last the line's
  * end.  This is span_us * col / cols, computed so that it cannot overflow. */
 static int64_t timeline_us(int col) {
     return line.span_us / line.rect.cols * col +
