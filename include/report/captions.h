@@ -3,7 +3,6 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/tell/story.h"
 #include "core/trace/command.h"
 #include "core/trace/header.h"
 #include "report/run_record.h"
@@ -11,8 +10,6 @@
 /* Adds a command as a scenario has it, with `all` in place of the names of all nodes. */
 void caption_name_command(const struct command *command, const struct trace_header *header,
                           struct text *out);
-/* Returns what a report adds to the sentence of a step, which is short for the screen; or "". */
-const char *caption_step(const struct story_step *step);
 
 /* Adds a sentence about what a command did. */
 void caption_command(const struct command *command, const struct record_scene *scene,

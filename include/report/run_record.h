@@ -51,7 +51,6 @@ struct run_record {
     struct summary summary;     /* after run_record_end() */
 
     enum lane_state unsure[NODES_MAX]; /* a polled node's "starting" or "unknown"; else LANE_NONE */
-    struct run_record *next;           /* for an owner that keeps a list of them */
 };
 
 /* Returns an empty record, or NULL without memory.  The header is copied. */
@@ -75,6 +74,3 @@ const struct event *run_record_actions(const struct run_record *self, int *count
 const struct story_step *run_record_steps(const struct run_record *self, int *count);
 /* Returns the scene of the action with this index, which is empty unless that is a command. */
 const struct record_scene *run_record_scene(const struct run_record *self, int action);
-/* Is this one of the actions an expectation that was not met, or a violation that nobody asked
- * for? */
-bool run_record_is_failure(const struct event *action);

@@ -59,5 +59,3 @@ void sections_add_folded_course(struct document *document, const struct run_reco
 void sections_add_setting_rows(struct document *document, const struct trace_header *header);
 /* The versions, and the settings of a run. */
 void sections_add_settings_table(struct document *document, const struct run_record *record);
-/* The same with a heading. */
-void sections_add_settings(struct document *document, const struct run_record *record);

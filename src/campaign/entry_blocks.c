@@ -140,6 +140,7 @@ void entry_blocks_add_report(struct document *document, const struct results *re
 
     document_add(document, BLOCK_HEADING, "How to repeat it");
     add_repetition(document, results, entry);
-    sections_add_settings(document, record);
+    document_add(document, BLOCK_HEADING, "Versions and settings");
+    sections_add_settings_table(document, record);
     sections_add_unjudged(document, &entry->unjudged);
 }

@@ -7,15 +7,12 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/tell/story.h"
 #include "core/trace/command.h"
 #include "core/trace/header.h"
 #include "core/trace/subject.h"
 #include "report/phrases.h"
 #include "report/run_record.h"
 #include "report/subject_report.h"
-
-/* ---- commands ---- */
 
 /* Adds the names of some nodes, and marks the leader: "A (the leader) and C". */
 static void add_nodes(struct node_set nodes, struct node_set leader, struct text *out) {
@@ -195,12 +192,4 @@ void caption_command(const struct command *command, const struct record_scene *s
     }
 
     text_add_char(out, '.');
-}
-
-/* ---- the story ---- */
-
-const char *caption_step(const struct story_step *step) {
-    if (step->kind == STORY_REFUSED)
-        return " (the resource is a simulated store to which each leader writes)";
-    return "";
 }

@@ -57,13 +57,6 @@ int block_columns(const struct block *table, struct block_column out[BLOCK_CELLS
     return count;
 }
 
-static void insert(struct document *self, struct block *block) {
-    struct block **link = self->last != NULL ? &self->last->next : &self->first;
-    block->next = NULL;
-    *link = block;
-    self->last = block;
-}
-
 void document_add_text(struct document *self, enum block_kind kind, enum tone tone,
                        const char *text) {
     const size_t bytes = strlen(text) + 1;
@@ -78,7 +71,10 @@ void document_add_text(struct document *self, enum block_kind kind, enum tone to
     block->is_minor = self->adds_minor;
     memcpy(block->text, text, bytes);
     find_cells(block);
-    insert(self, block);
+
+    struct block **link = self->last != NULL ? &self->last->next : &self->first;
+    *link = block;
+    self->last = block;
 }
 
 __attribute__((format(printf, 4, 0))) static void add_formatted(struct document *self,

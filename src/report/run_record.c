@@ -48,8 +48,12 @@ const struct event *run_record_actions(const struct run_record *self, int *count
     return (const void *)self->actions.items.data;
 }
 
+static int step_count(const struct run_record *self) {
+    return (int)(buffer_bytes(&self->steps.items) / sizeof(struct story_step));
+}
+
 const struct story_step *run_record_steps(const struct run_record *self, int *count) {
-    *count = (int)(buffer_bytes(&self->steps.items) / sizeof(struct story_step));
+    *count = step_count(self);
     return (const void *)self->steps.items.data;
 }
 
@@ -66,11 +70,6 @@ const struct record_scene *run_record_scene(const struct run_record *self, int a
     return scene != NULL ? scene : &unknown;
 }
 
-bool run_record_is_failure(const struct event *action) {
-    return (action->kind == EVENT_EXPECT && !action->met) ||
-           (action->kind == EVENT_VIOLATION && !action->expected);
-}
-
 /* ---- the story ---- */
 
 /* A command that heals or cuts links may have a second step, about the messages that they hold. */
@@ -85,11 +84,10 @@ static bool is_same_step(const struct story_step *one, const struct story_step *
            (one->kind == other->kind || (may_change_kind(one) && may_change_kind(other)));
 }
 
-/* Returns the copy of a step among the first `count` of the list, or NULL. */
-static struct story_step *find_copy(struct run_record *self, int count,
-                                    const struct story_step *step) {
+/* Returns the copy of a step in the list, or NULL. */
+static struct story_step *find_copy(struct run_record *self, const struct story_step *step) {
     struct story_step *copy = (void *)self->steps.items.data;
-    for (int i = count - 1; i >= 0; i--) {
+    for (int i = step_count(self) - 1; i >= 0; i--) {
         if (is_same_step(&copy[i], step))
             return &copy[i];
     }
@@ -108,9 +106,8 @@ static bool goes_before(const struct story_step *step, const struct story_step *
 
 /* Moves a copy that is new, or whose time has changed, to its place in the order of time. */
 static void put_in_order(struct run_record *self, struct story_step *copy) {
-    int count;
+    const int count = step_count(self);
     struct story_step *list = (void *)self->steps.items.data;
-    (void)run_record_steps(self, &count);
     const struct story_step moved = *copy;
 
     for (; copy + 1 < list + count && !goes_before(&moved, &copy[1]); copy++)
@@ -128,14 +125,11 @@ static void copy_steps(struct run_record *self, const struct story *before,
         if (i < before->count && story_step_equal(step, &before->step[i]))
             continue;
 
-        int count;
-        (void)run_record_steps(self, &count);
-        struct story_step *copy = find_copy(self, count, step);
+        struct story_step *copy = find_copy(self, step);
         const bool moves = copy == NULL || copy->t_us != step->t_us;
         if (copy == NULL) {
             add_item(self, &self->steps, step, sizeof *copy);
-            (void)run_record_steps(self, &count);
-            copy = find_copy(self, count, step);
+            copy = find_copy(self, step);
         }
 
         if (copy == NULL)
@@ -177,7 +171,7 @@ static void remove_replaced(struct run_record *self, const struct story *before,
 
         int count;
         const struct story_step *list = run_record_steps(self, &count);
-        struct story_step *copy = find_copy(self, count, step);
+        struct story_step *copy = find_copy(self, step);
         if (copy == NULL)
             continue;
 

@@ -270,6 +270,12 @@ static void add_gap(struct document *document, const struct record_list *list, i
                      short_count(list->left_out).data);
 }
 
+/* Is it an expectation that was not met, or a violation that nobody asked for? */
+static bool is_failure(const struct event *action) {
+    return (action->kind == EVENT_EXPECT && !action->met) ||
+           (action->kind == EVENT_VIOLATION && !action->expected);
+}
+
 void sections_add_actions(struct document *document, const struct run_record *record) {
     int count;
     const struct event *action = run_record_actions(record, &count);
@@ -282,7 +288,7 @@ void sections_add_actions(struct document *document, const struct run_record *re
     for (int i = 0; i < count; i++) {
         const struct command *command = &action[i].command;
         struct text words = text_local(600), effect = text_local(600);
-        enum tone tone = run_record_is_failure(&action[i]) ? TONE_BAD : TONE_PLAIN;
+        enum tone tone = is_failure(&action[i]) ? TONE_BAD : TONE_PLAIN;
 
         if (action[i].kind == EVENT_COMMAND) {
             caption_name_command(command, &record->header, &words);
@@ -321,7 +327,8 @@ static void add_story(struct document *document, const struct run_record *record
         struct text words = text_local(STORY_SENTENCE_BYTES);
         add_gap(document, &record->steps, i);
         story_step_describe(&step[i], STORY_WHOLE, &words);
-        text_add(&words, caption_step(&step[i]));
+        if (step[i].kind == STORY_REFUSED)
+            text_add(&words, " (the resource is a simulated store to which each leader writes)");
         document_add_toned(document, BLOCK_ROW, step_tone(&step[i]), "%s\t%s",
                            words_moment(step[i].t_us).data, words.data);
     }
@@ -388,9 +395,4 @@ void sections_add_settings_table(struct document *document, const struct run_rec
         report->add_settings(document, record);
     else
         sections_add_setting_rows(document, header);
-}
-
-void sections_add_settings(struct document *document, const struct run_record *record) {
-    document_add(document, BLOCK_HEADING, "Versions and settings");
-    sections_add_settings_table(document, record);
 }
