@@ -33,7 +33,7 @@
 
 #pragma clang diagnostic ignored "-Wunused-parameter"
 
-/* ---- a screen as JSON, for src/web/browser/page.js ------------------------------------------- */
+/* ---- a screen as JSON, for src/web/browser/screen.js ----------------------------------------- */
 
 /* Returns whether a cell has foreign text or begins a character of double width.  A column
  * beyond the row has neither. */
@@ -142,7 +142,7 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
             if (stroke == NULL)
                 continue;
 
-            cell_add_text(&(struct cell){ .rune = rune }, &name);
+            text_add_code(&name, rune);
             writer_begin(&json, name.data, '[');
             writer_put(&json, NULL, stroke->width);
             writer_put(&json, NULL, stroke->path);

@@ -79,17 +79,6 @@ bool sys_read_file(const char *path, char *out, size_t bytes) {
     return false;
 }
 
-/* ---- what WASI's libc lacks (libc/missing.h) ---- */
-
-int tcgetpgrp(int fd) {
-    return -1;
-}
-
-char *realpath(const char *path, char *out) {
-    /* There are no links to follow. */
-    return NULL;
-}
-
 /* ---- Asyncify ---- */
 
 /* Where Asyncify saves the call stack during page_wait(). */
