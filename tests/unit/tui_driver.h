@@ -73,7 +73,7 @@ static inline void pass(int64_t us) {
         clock_pass(STEP_US);
         d.real_us = clock_now_us();
         intake_events(&d);
-        playback_advance(&d);
+        past_play(&d);
         pending_continue(&d);
     }
 }

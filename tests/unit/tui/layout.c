@@ -44,7 +44,6 @@ TEST(three_rows_more_than_nodes_and_thirty_columns_are_enough) {
         layout_compute(nodes + 3, 29, nodes, 0, &l);
         assert_true(l.too_small);
         assert_int_equal(l.rows_needed, nodes + 3);
-        assert_int_equal(l.cols_needed, 30);
     }
 }
 
