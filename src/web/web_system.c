@@ -43,10 +43,6 @@ void clock_still(void) {
     /* Only --no-terminal needs a manual clock. */
 }
 
-bool clock_is_still(void) {
-    return false;
-}
-
 /* ---- what a page refuses ---- */
 
 const char *sys_why_no_threads(void) {
