@@ -43,10 +43,6 @@ void clock_still(void) {
     /* Only --no-terminal needs a manual clock. */
 }
 
-bool clock_is_still(void) {
-    return false;
-}
-
 /* ---- what a page refuses ---- */
 
 const char *sys_why_no_threads(void) {
@@ -77,17 +73,6 @@ bool sys_read_file(const char *path, char *out, size_t bytes) {
     /* It is asked only for the files of /proc and /sys. */
     out[0] = '\0';
     return false;
-}
-
-/* ---- what WASI's libc lacks (libc/missing.h) ---- */
-
-int tcgetpgrp(int fd) {
-    return -1;
-}
-
-char *realpath(const char *path, char *out) {
-    /* There are no links to follow. */
-    return NULL;
 }
 
 /* ---- Asyncify ---- */

@@ -19,7 +19,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
 #include "tui/model/next_run.h"
-#include "tui/model/playback.h"
+#include "tui/model/past.h"
 #include "tui/pages/screen.h"
 #include "tui/terminal/codes.h"
 #include "tui/tui_options.h"
@@ -73,7 +73,7 @@ static inline void pass(int64_t us) {
         clock_pass(STEP_US);
         d.real_us = clock_now_us();
         intake_events(&d);
-        playback_advance(&d);
+        past_play(&d);
         pending_continue(&d);
     }
 }

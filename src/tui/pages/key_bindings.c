@@ -1,6 +1,4 @@
-/* The tables of the keys that pages share.
- *
- * A key has one row for each word that the footer may call it. */
+/* The tables of the keys that pages share. */
 #include "tui/pages/key_bindings.h"
 
 #include "tui/keys/key_faults.h"
@@ -14,9 +12,7 @@
 #include "tui/model/worlds.h"
 #include "tui/pages/menu_faults.h"
 #include "tui/pages/menu_library.h"
-#include "tui/pages/menu_worlds.h"
 #include "tui/pages/save.h"
-#include "tui/pages/save_report.h"
 #include "tui/widgets/key.h"
 
 /* Switches the second world, a cluster beside the first for comparison, on or off; or opens the
