@@ -21,13 +21,6 @@
 
 #define CANNOT "a node's clock cannot jump on this machine: "
 
-/* Returns the value of MEMBER_CLOCK_VARIABLE, or "", and keeps the jobs from inheriting it. */
-static const char *take_variable(void) {
-    const char *value = getenv(MEMBER_CLOCK_VARIABLE);
-    (void)unsetenv(MEMBER_CLOCK_VARIABLE);
-    return value != NULL ? value : "";
-}
-
 #if CAN_TRACE
 #include <signal.h>
 #include <sys/socket.h>
@@ -102,10 +95,7 @@ static bool probe_sees_step(const struct member_clock *self) {
 
 /* ---- a member --------------------------------------------------------------------------- */
 
-bool member_clock_prepare(struct member_clock *self,
-                          void (*report)(const char *word, const char *rest),
-                          struct err_info *info) {
-    const char *value = take_variable();
+bool member_clock_prepare(struct member_clock *self, const char *value, struct err_info *info) {
     if (text_equal(value, probe_word))
         probe_main();
 
@@ -114,7 +104,7 @@ bool member_clock_prepare(struct member_clock *self,
     if (!self->is_movable)
         return true;
 
-    self->tracer = clock_tracer_new(report);
+    self->tracer = clock_tracer_new();
     if (self->tracer != NULL && open_sockets(self->socket))
         return true;
 
@@ -196,12 +186,9 @@ pid_t member_clock_fork(pid_t opener, int *error) {
 }
 
 #else
-bool member_clock_prepare(struct member_clock *self,
-                          void (*report)(const char *word, const char *rest),
-                          struct err_info *info) {
-    (void)report;
+bool member_clock_prepare(struct member_clock *self, const char *value, struct err_info *info) {
     *self = (struct member_clock){ 0 };
-    return take_variable()[0] == '\0' ||
+    return value[0] == '\0' ||
            err_describe(info, false, CANNOT "that needs Linux on an x86-64 processor");
 }
 

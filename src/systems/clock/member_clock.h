@@ -22,11 +22,9 @@ struct member_clock {
     int socket[2]; /* the ends of the first process and of the tracer */
 };
 
-/* Comes before all else in a member.  `report` sends ringleader a line.  In the process with which
- * member_clock_begin() tries the clock, it does not return.  False: *info. */
-bool member_clock_prepare(struct member_clock *self,
-                          void (*report)(const char *word, const char *rest),
-                          struct err_info *info);
+/* Comes before all else in a member.  `value` is that of MEMBER_CLOCK_VARIABLE.  In the process
+ * with which member_clock_begin() tries the clock, it does not return.  False: *info. */
+bool member_clock_prepare(struct member_clock *self, const char *value, struct err_info *info);
 
 /* For the opener of a sandbox with a movable clock: traces its first process until that has ended.
  * Returns the status from waitpid(). */

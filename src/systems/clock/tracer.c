@@ -10,6 +10,7 @@
 #include "systems/clock/calls.h"
 #include "systems/clock/tracee.h"
 #include "systems/clock/vdso.h"
+#include "systems/node/inside.h"
 
 #if CAN_TRACE
 #include <errno.h>
@@ -37,7 +38,6 @@ struct traced {
 
 struct clock_tracer {
     struct clock_calls calls;
-    void (*report)(const char *word, const char *rest);
     bool has_warned;
     int signals; /* a signalfd */
     int count;
@@ -51,8 +51,8 @@ static void warn(struct clock_tracer *self, const char *what) {
         return;
 
     self->has_warned = true;
-    self->report("warning ", text_temp("has %s that does not follow `clock`: %s", what,
-                                       errno == ENOEXEC ? "it has 32 bits" : strerror(errno)));
+    inside_report("warning ", text_temp("has %s that does not follow `clock`: %s", what,
+                                        errno == ENOEXEC ? "it has 32 bits" : strerror(errno)));
 }
 
 /* ---- the table of tasks ----------------------------------------------------------------- */
@@ -69,7 +69,7 @@ static struct traced *find(struct clock_tracer *self, pid_t id) {
 /* Returns the entry of a new task.  If there is no room, the task is killed, and it is NULL. */
 static struct traced *add(struct clock_tracer *self, pid_t id) {
     if (self->count == TASKS_MAX) {
-        self->report("error ", "has too many threads for a clock of its own");
+        inside_report("error ", "has too many threads for a clock of its own");
         (void)kill(id, SIGKILL);
         return NULL;
     }
@@ -261,13 +261,12 @@ static sigset_t awaited_signals(void) {
     return set;
 }
 
-struct clock_tracer *clock_tracer_new(void (*report)(const char *word, const char *rest)) {
+struct clock_tracer *clock_tracer_new(void) {
     const sigset_t set = awaited_signals();
     struct clock_tracer *self = calloc(1, sizeof *self);
     if (self == NULL)
         return NULL;
 
-    self->report = report;
     if (!clock_vdso_init(&self->calls.vdso)) {
         free(self);
         errno = ENOTSUP;

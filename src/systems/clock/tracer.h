@@ -19,9 +19,8 @@
 struct clock_tracer;
 
 /* Returns a tracer, or NULL with errno ENOMEM or, if the vDSO cannot be used, ENOTSUP.  Call it
- * before the sandbox has a /proc of its own.  `report` sends ringleader a line.  It blocks SIGCHLD
- * and CLOCK_TRACER_SIGNAL. */
-struct clock_tracer *clock_tracer_new(void (*report)(const char *word, const char *rest));
+ * before the sandbox has a /proc of its own.  It blocks SIGCHLD and CLOCK_TRACER_SIGNAL. */
+struct clock_tracer *clock_tracer_new(void);
 /* For a child of the tracer's process: frees its copy, and unblocks the signals. */
 void clock_tracer_free(struct clock_tracer *self);
 

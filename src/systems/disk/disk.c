@@ -9,6 +9,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "systems/disk/full.h"
+#include "systems/node/inside.h"
 #include "systems/node/member.h"
 #include "systems/subject/trace/impact.h"
 
@@ -110,9 +111,9 @@ static bool is_affected(const struct disk *self, const struct seccomp_notif *cal
 static void reply_when_full(struct disk *self, const struct seccomp_notif *call) {
     const enum full_disk_answer answer = full_disk_answer(self->folder, self->volume, call);
     if (answer == FULL_DISK_BLIND && !self->was_blind)
-        self->report("error ",
-                     "has a disk that cannot be made full: this machine does not let us look "
-                     "into its processes (CAP_SYS_PTRACE, kernel.yama.ptrace_scope)");
+        inside_report("error ",
+                      "has a disk that cannot be made full: this machine does not let us look "
+                      "into its processes (CAP_SYS_PTRACE, kernel.yama.ptrace_scope)");
 
     self->was_blind |= answer == FULL_DISK_BLIND;
     reply(self, call->id,
@@ -133,12 +134,8 @@ void disk_take_call(struct disk *self, const struct seccomp_notif *call, int64_t
 }
 
 void disk_report_calls(struct disk *self, int64_t now_us) {
-    if (self->held > 0)
-        self->report("impact ",
-                     text_temp("%s %" PRIu64, impact_names[IMPACT_CALLS_HELD], self->held));
-    if (self->failed > 0)
-        self->report("impact ",
-                     text_temp("%s %" PRIu64, impact_names[IMPACT_CALLS_FAILED], self->failed));
+    inside_report_impact(IMPACT_CALLS_HELD, self->held);
+    inside_report_impact(IMPACT_CALLS_FAILED, self->failed);
 
     self->held = 0;
     self->failed = 0;
@@ -150,7 +147,7 @@ int64_t disk_serve(struct disk *self, int64_t now_us) {
     /* Tell the user, once in each hang, that the service has run into it. */
     if (self->delay_us == TIME_NEVER && self->count > 0 && !self->noted_wait) {
         self->noted_wait = true;
-        self->report("note ", "waits for its disk");
+        inside_report("note ", "waits for its disk");
     }
 
     for (int i = 0; i < self->count; i++) {
@@ -179,10 +176,10 @@ void disk_set_fault(struct disk *self, const char *words) {
     /* In the sandbox's own /proc we are process 1, a name of one character.  is_affected() needs
      * that /proc. */
     if (self->delay_us == TIME_NEVER && readlink("/proc/self", pid, sizeof pid) != 1)
-        self->report("warning ",
-                     "has no /proc of its own, so only fsync hangs and writes continue");
+        inside_report("warning ",
+                      "has no /proc of its own, so only fsync hangs and writes continue");
     if (self->delay_us == DISK_FULL && readlink("/proc/self", pid, sizeof pid) != 1)
-        self->report("error ",
-                     "has a disk that cannot be made full: that needs a /proc of its own");
+        inside_report("error ",
+                      "has a disk that cannot be made full: that needs a /proc of its own");
 }
 #endif

@@ -11,10 +11,9 @@
 
 enum { DISK_CALLS_MAX = 1024 };
 
-/* Set `report`, `listener` and `folder`, and the rest to zero. */
+/* Set `listener` and `folder`, and the rest to zero. */
 struct disk {
-    void (*report)(const char *word, const char *rest); /* sends ringleader a line */
-    int listener;                                       /* -1: none */
+    int listener;              /* -1: none */
     int64_t delay_us;          /* of each call; TIME_NEVER: it hangs; DISK_FAILS; DISK_FULL */
     const char *folder;        /* the node's, from realpath(); borrowed */
     char volume[SOUGHT_BYTES]; /* DISK_FULL: as for full_disk_answer() */

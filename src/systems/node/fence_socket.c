@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "core/base/text.h"
+#include "systems/node/inside.h"
 
 bool fence_socket_open(struct fence_socket *self) {
     const struct sockaddr_un address = { AF_UNIX, "\0" FENCE_SOCKET_NAME };
@@ -36,8 +37,7 @@ static bool read_request(struct fence_caller *caller) {
     return end != NULL;
 }
 
-void fence_socket_serve(struct fence_socket *self,
-                        void (*report)(const char *word, const char *rest)) {
+void fence_socket_serve(struct fence_socket *self) {
     bool may_have_more = true;
     for (int i = 0; self->listens && i < FENCE_CALLERS_MAX; i++) {
         struct fence_caller *caller = &self->caller[i];
@@ -49,7 +49,7 @@ void fence_socket_serve(struct fence_socket *self,
 
         if (caller->is_connected && !caller->has_asked && read_request(caller)) {
             caller->has_asked = true;
-            report(FENCE_PREFIX, text_temp("%d %s", i, caller->request));
+            inside_report(FENCE_PREFIX, text_temp("%d %s", i, caller->request));
         }
     }
 }

@@ -31,7 +31,6 @@ struct fence_socket {
 /* Opens the socket.  False: see errno.  All of this is only for Linux. */
 bool fence_socket_open(struct fence_socket *self);
 /* Reports the requests that have come.  It never waits. */
-void fence_socket_serve(struct fence_socket *self,
-                        void (*report)(const char *word, const char *rest));
+void fence_socket_serve(struct fence_socket *self);
 /* Takes "CALLER ANSWER". */
 void fence_socket_answer(struct fence_socket *self, const char *words);

@@ -43,6 +43,7 @@
 #include "systems/network/unanswered.h"
 #include "systems/node/components.h"
 #include "systems/node/fence_socket.h"
+#include "systems/node/inside.h"
 #include "systems/node/mounts.h"
 #include "systems/node/sandbox.h"
 #include "systems/node/supervisor.h"
@@ -128,39 +129,11 @@ static int wait_for(pid_t pid) {
     return process_shell_status(status);
 }
 
-/* Writes `word` and at most 500 bytes of `rest` as one line, with a single write(). */
-static void put_line(int fd, const char *word, const char *rest) {
-    char line[600];
-    (void)!write(fd, line, (size_t)snprintf(line, sizeof line, "%s%.500s\n", word, rest));
-}
-
-/* Sends ringleader a line. */
-static void report(const char *word, const char *rest) {
-    put_line(STDOUT_FILENO, word, rest);
-}
-
 /* Writes `word` and the beginning of a line that a job should not have printed. */
 static void put_stray_line(int fd, const char *word, const char *line) {
     struct text shown = text_local(200);
     redact_add(&shown, line, strlen(line));
-    put_line(fd, word, shown.data);
-}
-
-static _Noreturn void fail(const char *what, const char *why) {
-    put_line(STDERR_FILENO, what, why);
-    _exit(EXIT_ENVIRONMENT);
-}
-
-/* Replaces *out by the next line from a pipe.  Returns false if there is no whole line now. */
-static bool next_line(struct process *io, struct text *out) {
-    const char *line;
-    size_t length;
-    if (process_read_line(io, &line, &length) != PROCESS_LINE)
-        return false;
-
-    *out = text_in(out->data, out->bytes);
-    text_add_n(out, line, length);
-    return true;
+    inside_put_line(fd, word, shown.data);
 }
 
 /* ---- jobs ------------------------------------------------------------------------------- */
@@ -187,10 +160,10 @@ static void start_job(struct member_process *self, enum member_job which) {
                            (!keeps_errors(which) || pipe2(errors, O_CLOEXEC) == 0);
     const pid_t pid = has_pipes ? fork() : -1;
     if (pid < 0)
-        fail("cannot start a process: ", strerror(errno));
+        inside_fail("cannot start a process: ", strerror(errno));
 
     if (pid == 0) {
-        supervisor_detach_command();
+        inside_detach();
         if (self->unlocks_folder[which])
             mounts_unlock_current_folder_privately();
 
@@ -199,16 +172,12 @@ static void start_job(struct member_process *self, enum member_job which) {
             (void)sandbox_send_fd(in[0], disk_intercept());
             if (self->has_supervisor && dup2(in[0], STDIN_FILENO) >= 0)
                 supervisor_main(self->supervised);
-            in[0] = open("/dev/null", O_RDONLY | O_CLOEXEC);
+            in[0] = -1;
             out[1] = self->reads_output ? self->output.service_fd[0] : STDERR_FILENO;
             errors[1] = self->reads_output ? self->output.service_fd[1] : STDERR_FILENO;
         }
 
-        (void)dup2(in[0], STDIN_FILENO);
-        (void)dup2(out[1], STDOUT_FILENO);
-        (void)dup2(errors[1], STDERR_FILENO);
-        execl("/bin/sh", "sh", "-c", job->command, (char *)NULL);
-        fail("cannot start a shell: ", strerror(errno));
+        inside_run_shell(job->command, NULL, in[0], out[1], errors[1]);
     }
 
     close(in[0]);
@@ -281,13 +250,13 @@ static void complain(const char *word, struct job *client, const char *how) {
     copy_errors(client);
     snprintf(words, sizeof words, "%.50s%s%.200s", how,
              last_error(client).text[0] != '\0' ? ": " : "", last_error(client).text);
-    report(word, words);
+    inside_report(word, words);
 }
 
 /* Passes the answer to a write on to ringleader, if one is owed. */
 static void answer_write(struct member_process *self, const char *answer) {
     if (self->writes)
-        report("wrote ", answer);
+        inside_report("wrote ", answer);
     self->writes = false;
 }
 
@@ -304,7 +273,7 @@ static void answer_lookup(struct member_process *self, const char *line) {
     }
 
     if (self->looks_up)
-        report("looked-up ", line);
+        inside_report("looked-up ", line);
     self->looks_up = false;
 }
 
@@ -318,7 +287,7 @@ static void begin_lookup(struct member_process *self, const char *number) {
     }
 
     job->since_us = self->now_us;
-    put_line(job->io.in, "", number);
+    inside_put_line(job->io.in, "", number);
 }
 
 /* Keeps the newest state until it is passed on, and puts off the time when it counts as unknown.
@@ -340,7 +309,7 @@ static void end_job(struct member_process *self, enum member_job which) {
     if (keeps_errors(which))
         copy_last_errors(job);
     if (is_client(which))
-        report("client-exits ", text_temp("%d %s", job->status, last_error(job).text));
+        inside_report("client-exits ", text_temp("%d %s", job->status, last_error(job).text));
     if (which == JOB_STATE && !job->has_output && job->exited && job->status != 0)
         complain("state-fails ", job, text_temp("exits with %d", job->status));
 
@@ -354,7 +323,7 @@ static void end_job(struct member_process *self, enum member_job which) {
     if (which == JOB_LOOKUP)
         answer_lookup(self, "unknown");
     if (which == JOB_READ)
-        report("read ", job->exited && job->status == 0 ? "whole" : "failed");
+        inside_report("read ", job->exited && job->status == 0 ? "whole" : "failed");
 
     sys_close(&job->io.in);
     sys_close(&job->io.out);
@@ -395,7 +364,7 @@ static void on_output(struct member_process *self, enum member_job which, const 
     if (which == JOB_WRITE)
         answer_write(self, line);
     if (which == JOB_READ)
-        report("found ", line);
+        inside_report("found ", line);
     if (which == JOB_LOOKUP)
         answer_lookup(self, line);
 }
@@ -408,7 +377,7 @@ static void report_silence(struct member_process *self) {
 
     client->is_silent = true;
     complain("complaint ", client, "does not answer");
-    report("client-silent", "");
+    inside_report("client-silent", "");
 }
 
 /* Looks after a job other than the service: starts it again if it should run, handles its lines,
@@ -429,7 +398,7 @@ static bool serve_job(struct member_process *self, enum member_job which) {
         copy_errors(job);
 
     /* After LINES_AT_ONCE lines, return, so that a talkative job cannot hold up the main loop. */
-    for (int count = 1; next_line(&job->io, &line); count++) {
+    for (int count = 1; inside_next_line(&job->io, &line); count++) {
         on_output(self, which, line.data);
         if (count == LINES_AT_ONCE)
             return true;
@@ -484,10 +453,10 @@ static void report_unanswered(struct member_process *self) {
     const enum unanswered_news news =
         unanswered_look(&self->unanswered, self->now_us, asked_from_us);
     if (news == UNANSWERED_BEGUN)
-        report("waits ",
-               text_temp("%" PRId64 " %s", self->unanswered.since_us, self->unanswered.peer));
+        inside_report("waits ", text_temp("%" PRId64 " %s", self->unanswered.since_us,
+                                          self->unanswered.peer));
     if (news == UNANSWERED_OVER)
-        report("answered", "");
+        inside_report("answered", "");
 }
 
 /* Starts the service when that is due, and watches its requests. */
@@ -523,8 +492,8 @@ static void prepare_copy(struct member_process *self, uint8_t node) {
         self->reads_output |= patterns[i][0] != '\0';
     }
 
-    if (self->reads_output && copy_output_open(&self->output, patterns, report, &info) != ERR_NONE)
-        fail("", info.text);
+    if (self->reads_output && copy_output_open(&self->output, patterns, &info) != ERR_NONE)
+        inside_fail("", info.text);
 
     const char *entry = take_variable(MEMBER_ENTRY_VARIABLE);
     self->is_copy = entry[0] != '\0';
@@ -532,16 +501,16 @@ static void prepare_copy(struct member_process *self, uint8_t node) {
         return;
 
     self->begin_us = self->is_app ? 0 : TIME_NEVER;
-    self->requests = (struct requests){ take_variable(MEMBER_REQUEST_VARIABLE), .report = report };
+    self->requests = (struct requests){ .command = take_variable(MEMBER_REQUEST_VARIABLE) };
 
     if (!sandbox_reach_store(node, (uint8_t)(entry[0] - 'A'),
                              take_variable(MEMBER_STORE_NAME_VARIABLE),
                              take_variable(MEMBER_STORE_PORTS_VARIABLE)))
-        report("warning cannot reach the store at localhost, only by its variables: ",
-               strerror(errno));
+        inside_report("warning cannot reach the store at localhost, only by its variables: ",
+                      strerror(errno));
 }
 
-/* ---- requests from ringleader------------------------------------------------------------ */
+/* ---- requests from ringleader ----------------------------------------------------------- */
 
 /* Takes the request `disk`.  Tells ringleader if this machine cannot do that. */
 static void set_disk(struct member_process *self, const char *words) {
@@ -553,18 +522,19 @@ static void set_disk(struct member_process *self, const char *words) {
         (self->is_copy && self->job[JOB_START].pid == 0))
         return;
 
-    report("error ",
-           "has a disk that cannot be made to hang: that needs seccomp of Linux 5.7 or later");
+    inside_report(
+        "error ",
+        "has a disk that cannot be made to hang: that needs seccomp of Linux 5.7 or later");
 }
 
 /* Sets the clock from the text of a request: the microseconds by which it is to be ahead. */
 static void set_clock(const struct member_process *self, const char *offset_us) {
     const int64_t moved = member_clock_set(&self->clock, strtoll(offset_us, NULL, 10));
     if (moved < 0)
-        report("error ",
-               "has a clock that cannot jump: it was started without --set movable-clocks");
-    else if (moved > 0)
-        report("impact ", text_temp("%s %" PRId64, impact_names[IMPACT_CLOCKS_MOVED], moved));
+        inside_report("error ",
+                      "has a clock that cannot jump: it was started without --set movable-clocks");
+    else
+        inside_report_impact(IMPACT_CLOCKS_MOVED, (uint64_t)moved);
 }
 
 /* Carries out a request from ringleader.  Time spent frozen does not count against the jobs. */
@@ -586,7 +556,7 @@ static void on_request(struct member_process *self, const char *line) {
             power_off(0);
         (void)kill(-self->job[JOB_START].pid, SIGTERM);
     } else if (text_starts(line, SUPERVISOR_PREFIX)) {
-        put_line(self->job[JOB_START].io.in, "", argument + 1);
+        inside_put_line(self->job[JOB_START].io.in, "", argument + 1);
     } else if (text_starts(line, FENCE_PREFIX)) {
         fence_socket_answer(&self->fencing, argument);
     } else if (text_equal(line, "begin")) {
@@ -599,11 +569,11 @@ static void on_request(struct member_process *self, const char *line) {
         set_disk(self, argument);
     } else if (text_starts(line, "write ") && client->pid == 0) {
         /* There is no client just now, so the write has certainly not happened. */
-        report("wrote ", "no");
+        inside_report("wrote ", "no");
     } else if (text_starts(line, "write ")) {
         self->writes = true;
         client->since_us = self->now_us;
-        put_line(client->io.in, "", argument + 1);
+        inside_put_line(client->io.in, "", argument + 1);
     } else if (text_starts(line, "lookup ")) {
         begin_lookup(self, argument + 1);
     } else if (text_equal(line, "read")) {
@@ -661,7 +631,7 @@ static _Noreturn void serve(struct member_process *self) {
 
     for (;;) {
         self->now_us = sys_real_ns() / 1000;
-        while (next_line(&self->ringleader, &line))
+        while (inside_next_line(&self->ringleader, &line))
             on_request(self, line.data);
         if (self->ringleader.out < 0)
             power_off(0);
@@ -706,14 +676,14 @@ static _Noreturn void serve(struct member_process *self) {
         }
 
         if (!self->frozen)
-            fence_socket_serve(&self->fencing, report);
+            fence_socket_serve(&self->fencing);
 
         /* States are passed on at most once in TICK_US. */
         if (!self->frozen && self->job[JOB_STATE].command != NULL &&
             self->now_us > self->unknown_us)
             set_state(self, ROLE_NAME_UNKNOWN);
         if (self->state[0] != '\0' && self->now_us >= self->state_us) {
-            report("state ", self->state);
+            inside_report("state ", self->state);
             self->state[0] = '\0';
             self->state_us = self->now_us + TICK_US;
         }
@@ -730,7 +700,7 @@ static void mount_files(struct member_process *self, const char *folder, FILE *s
                                       config_files != NULL && config_files[0] != '\0', sockets };
     struct err_info info;
     if (!mounts_make(&plan, &info))
-        fail("", info.text);
+        inside_fail("", info.text);
 
     const char *users = take_variable(MEMBER_USERS_VARIABLE);
     if (strstr(users, MEMBER_USERS_COPY) != NULL ||
@@ -746,14 +716,14 @@ static void mount_files(struct member_process *self, const char *folder, FILE *s
 void member_main(void) {
     struct member_process self = {
         .ringleader = { .in = -1, .out = STDIN_FILENO },
-        .disk = { .report = report, .listener = -1 },
+        .disk = { .listener = -1 },
     };
 
     const char *name = take_variable(MEMBER_SELF_VARIABLE), *folder = getenv("RINGLEADER_DIR");
     const uint8_t nodes = (uint8_t)strtoul(take_variable(MEMBER_NODES_VARIABLE), NULL, 10);
     struct err_info info;
-    if (!member_clock_prepare(&self.clock, report, &info))
-        fail("", info.text);
+    if (!member_clock_prepare(&self.clock, take_variable(MEMBER_CLOCK_VARIABLE), &info))
+        inside_fail("", info.text);
 
     redact_inherit(take_variable(MEMBER_SECRETS_VARIABLE));
 
@@ -769,7 +739,7 @@ void member_main(void) {
                                       components_open(take_variable(MEMBER_MANAGER_VARIABLE),
                                                       take_variable(MEMBER_SERVER_VARIABLE)) };
     if (self.supervised.components == NULL)
-        fail("cannot share memory: ", strerror(errno));
+        inside_fail("cannot share memory: ", strerror(errno));
     self.has_supervisor = self.supervised.verb[0] != '\0';
 
     const bool as_root = take_variable(MEMBER_ROOT_VARIABLE)[0] != '\0';
@@ -778,7 +748,7 @@ void member_main(void) {
     const bool is_outside = text_equal(name, OUTSIDE_NAME);
     if (name[0] == '\0' || self.disk.folder == NULL || nodes == 0 || folder == NULL ||
         self.job[is_outside ? JOB_WRITE : JOB_START].command == NULL)
-        fail("ringleader: ", MEMBER_ARGUMENT " is for ringleader itself");
+        inside_fail("ringleader: ", MEMBER_ARGUMENT " is for ringleader itself");
 
     self.is_app = text_equal(name, APP_NAME);
     const uint8_t node = is_outside    ? SANDBOX_OUTSIDE
@@ -789,10 +759,10 @@ void member_main(void) {
     /* This moves us into new namespaces, in which our next child is process 1. */
     const int packets = sandbox_open(node, nodes, as_root, &info);
     if (packets < 0)
-        fail("", info.text);
+        inside_fail("", info.text);
     const pid_t first = fork();
     if (first < 0)
-        fail("cannot start a process: ", strerror(errno));
+        inside_fail("cannot start a process: ", strerror(errno));
 
     (void)prctl(PR_SET_NAME, process_name);
     if (first > 0 && self.clock.is_movable)
@@ -800,16 +770,16 @@ void member_main(void) {
     if (first > 0)
         _exit(wait_for(first));
     if (getpid() != 1)
-        fail("", "no sandbox"); /* kill(-1) must not reach other processes */
+        inside_fail("", "no sandbox"); /* kill(-1) must not reach other processes */
     /* Die with the parent; the end of process 1 takes the whole sandbox with it. */
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     mount_files(&self, folder, sockets);
     if (!sandbox_name_hosts(node, nodes, take_variable(MEMBER_NAMES_VARIABLE)))
-        fail("cannot give a node its own host name and /etc/hosts: ", strerror(errno));
+        inside_fail("cannot give a node its own host name and /etc/hosts: ", strerror(errno));
     if (!member_clock_begin(&self.clock, &info))
-        fail("", info.text);
+        inside_fail("", info.text);
     if (getenv(FENCE_SOCKET_VARIABLE) != NULL && !fence_socket_open(&self.fencing))
-        fail("cannot open the socket for fencing: ", strerror(errno));
+        inside_fail("cannot open the socket for fencing: ", strerror(errno));
     prepare_copy(&self, node);
     if (take_variable(MEMBER_REACHED_VARIABLE)[0] != '\0')
         (void)sandbox_allow_localhost(); /* if this fails, a copy tells of it */
@@ -927,8 +897,9 @@ static pid_t enter_and_fork(pid_t member) {
 
     const pid_t pid = clock.length > 0 ? member_clock_fork(member, &error) : fork();
     if (error != 0)
-        put_line(STDERR_FILENO, "ringleader: exec: the command has the true time, not the node's: ",
-                 strerror(error));
+        inside_put_line(
+            STDERR_FILENO,
+            "ringleader: exec: the command has the true time, not the node's: ", strerror(error));
     return pid;
 }
 
@@ -964,7 +935,7 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
 
         const int error = errno;
         err_info_describe(info, "%s: %s", command[0], strerror(error));
-        put_line(STDERR_FILENO, "ringleader: exec: ", info->text);
+        inside_put_line(STDERR_FILENO, "ringleader: exec: ", info->text);
         /* These are a shell's statuses for a command that is not found, and one that cannot be
          * run. */
         _exit(error == ENOENT ? 127 : 126);

@@ -27,7 +27,7 @@
 #include "runtime/program/redact.h"
 #include "runtime/threads/sys.h"
 #include "systems/node/components.h"
-#include "systems/node/cpu_share.h"
+#include "systems/node/inside.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/impact.h"
@@ -67,24 +67,8 @@ struct supervisor {
     bool line_has_ended;
 };
 
-/* Writes a line in one piece, which keeps it apart from those of the first process. */
-static void write_line(int fd, const char *prefix, const char *words) {
-    char line[600];
-    (void)!write(fd, line, (size_t)snprintf(line, sizeof line, "%.40s%.500s\n", prefix, words));
-}
-
 static void answer(const char *words) {
-    write_line(STDOUT_FILENO, SUPERVISOR_PREFIX, words);
-}
-
-/* Tells ringleader what a fault has done, as the first process would. */
-static void report_impact(enum impact impact, int count) {
-    write_line(STDOUT_FILENO, "impact ", text_temp("%s %d", impact_names[impact], count));
-}
-
-static _Noreturn void give_up(const char *what) {
-    write_line(STDERR_FILENO, "cannot ", text_temp("%s: %s", what, strerror(errno)));
-    _exit(EXIT_ENVIRONMENT);
+    inside_report(SUPERVISOR_PREFIX, words);
 }
 
 /* ---- children --------------------------------------------------------------------------- */
@@ -96,38 +80,25 @@ static void prepare_action(const char *target) {
     const int log = fcntl(STDERR_FILENO, F_DUPFD, ABOVE_THOSE_OF_SHELLS);
     if (setenv("TARGET", target, 1) != 0 ||
         (log >= 0 && setenv("LOG_FD", text_temp("%d", log), 1) != 0))
-        give_up("set a variable");
+        inside_fail("cannot set a variable: ", strerror(errno));
 }
 
-void supervisor_detach_command(void) {
-    if (getenv(CPU_SHARE_VARIABLE) != NULL)
-        (void)setpgid(0, 0);
-    else
-        (void)setsid();
-}
-
-/* Starts a shell command with `verb`, which may be NULL, as its "$1".  Its stdin is `input`, or
- * empty for -1, and all that it prints goes to `output`.  Only an action has a `target`, which may
- * be "". */
+/* Starts a child for inside_run_shell().  Only an action has a `target`, which may be "". */
 static struct child spawn(const char *command, const char *verb, const char *target, int input,
                           int output) {
     const pid_t pid = fork();
     if (pid < 0)
-        give_up("start a process");
+        inside_fail("cannot start a process: ", strerror(errno));
     if (pid > 0)
         return (struct child){ .group = pid, .runs = true };
 
     sigset_t none;
-    supervisor_detach_command();
+    inside_detach();
     (void)sigemptyset(&none);
     (void)sigprocmask(SIG_SETMASK, &none, NULL);
     if (target != NULL)
         prepare_action(target);
-    (void)dup2(input >= 0 ? input : open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
-    (void)dup2(output, STDOUT_FILENO);
-    (void)dup2(output, STDERR_FILENO);
-    execl("/bin/sh", "sh", "-c", command, "sh", verb, (char *)NULL);
-    give_up("start a shell");
+    inside_run_shell(command, verb, input, output, output);
 }
 
 /* Signals a child's group, or the child itself if it has not made its group yet.  Returns false if
@@ -184,7 +155,7 @@ static void begin_action(struct supervisor *self, const char *request) {
     char verb[LINE_BYTES] = "", target[LINE_BYTES] = "";
     int ends[2];
     if (pipe2(ends, O_CLOEXEC) != 0)
-        give_up("make a pipe");
+        inside_fail("cannot make a pipe: ", strerror(errno));
 
     self->action_id = strtol(request, NULL, 10);
     (void)sscanf(request, "%*s %99s %99s", verb, target);
@@ -248,7 +219,7 @@ static void follow_action(struct supervisor *self) {
         return;
 
     if (self->action.status == 0 && !self->is_step)
-        report_impact(IMPACT_ACTIONS_DONE, 1);
+        inside_report_impact(IMPACT_ACTIONS_DONE, 1);
 
     struct text words = text_local(LINE_BYTES);
     text_addf(&words, "ended %ld %d ", self->action_id, self->action.status);
@@ -262,7 +233,7 @@ static void follow_action(struct supervisor *self) {
 static void begin_settings(struct supervisor *self) {
     self->settings_output = fdopen(memfd_create("settings", MFD_CLOEXEC), "r");
     if (self->settings_output == NULL)
-        give_up("make a file in memory");
+        inside_fail("cannot make a file in memory: ", strerror(errno));
 
     self->settings =
         spawn(self->commands.verb, "settings", NULL, -1, fileno(self->settings_output));
@@ -298,7 +269,7 @@ static void follow_settings(struct supervisor *self) {
 static void kill_component(struct supervisor *self, enum component which) {
     const int count = components_kill(self->commands.components, which, self->action.group);
     if (count > 0) {
-        report_impact(IMPACT_PROCESSES_KILLED, count);
+        inside_report_impact(IMPACT_PROCESSES_KILLED, (uint64_t)count);
         self->stop[which].count = 0;
         self->outlives_service = true;
         self->revived[which].runs = false; /* its end is no news */
@@ -342,7 +313,7 @@ static void follow_stop(struct supervisor *self, enum component which) {
 static void pause_component(struct supervisor *self, enum component which) {
     const int count = components_pause(self->commands.components, which, self->action.group);
     if (count > 0 && self->status[which] != COMPONENT_IS_PAUSED)
-        report_impact(IMPACT_PROCESSES_PAUSED, count);
+        inside_report_impact(IMPACT_PROCESSES_PAUSED, (uint64_t)count);
     report_component(self, which, count > 0 ? COMPONENT_IS_PAUSED : self->status[which], "paused",
                      count);
 }
@@ -417,14 +388,9 @@ static void on_request(struct supervisor *self, const char *line) {
 }
 
 static void take_requests(struct supervisor *self) {
-    const char *line;
-    size_t length;
-    while (!self->is_stopping &&
-           process_read_line(&self->requests, &line, &length) == PROCESS_LINE) {
-        struct text request = text_local(LINE_BYTES);
-        text_add_n(&request, line, length);
+    struct text request = text_local(LINE_BYTES);
+    while (!self->is_stopping && inside_next_line(&self->requests, &request))
         on_request(self, request.data);
-    }
 }
 
 /* Signals the groups of the start command and of revived components.  Returns false if nothing is
@@ -481,7 +447,7 @@ void supervisor_main(struct supervisor_commands commands) {
     (void)sigprocmask(SIG_BLOCK, &watched, NULL);
     self.signals = signalfd(-1, &watched, SFD_NONBLOCK | SFD_CLOEXEC);
     if (self.signals < 0)
-        give_up("watch for signals");
+        inside_fail("cannot watch for signals: ", strerror(errno));
 
     (void)prctl(PR_SET_NAME, "ringleader-verb");
     (void)prctl(PR_SET_CHILD_SUBREAPER, 1);

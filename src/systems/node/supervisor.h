@@ -46,10 +46,6 @@ static inline enum component supervisor_component(const char *line) {
                                                                : COMPONENT_MANAGER;
 }
 
-/* Makes this process, which is about to run a command of a member, the leader of a process group
- * that has no terminal.  Only for Linux. */
-void supervisor_detach_command(void);
-
 /* Makes this process, which must have no threads, the supervisor.  It passes SIGTERM on, and exits
  * with the service's status.  Only for Linux. */
 _Noreturn void supervisor_main(struct supervisor_commands commands);

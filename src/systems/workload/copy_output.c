@@ -21,6 +21,7 @@
 #include "runtime/program/redact.h"
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/sys.h"
+#include "systems/node/inside.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/work.h"
 #include "systems/workload/patterns.h"
@@ -48,9 +49,9 @@ static bool open_terminal(int *ours, int *theirs) {
 }
 
 enum err copy_output_open(struct copy_output *self, const char *const sources[PATTERN_KINDS],
-                          void (*report)(const char *word, const char *rest),
+
                           struct err_info *info) {
-    *self = (struct copy_output){ .report = report, .reports_all = true };
+    *self = (struct copy_output){ .reports_all = true };
     for (int i = 0; i < COPY_STREAMS; i++) {
         self->stream[i].in = -1;
         if (!open_terminal(&self->stream[i].out, &self->service_fd[i]))
@@ -64,27 +65,27 @@ enum err copy_output_open(struct copy_output *self, const char *const sources[PA
 
 /* ---- lines of work ---- */
 
-static void report_work(struct copy_output *self, const struct held_line *held) {
+static void report_work(const struct held_line *held) {
     const struct pattern_match *match = &held->match;
     char rest[sizeof *match + 100];
     snprintf(rest, sizeof rest, "%d %" PRId64 " %" PRIu32 " %s\t%s\t%s\t%s", (int)match->kind,
              held->printed_us, held->count - 1, match->lock, match->line.job, match->line.token,
              match->line.text);
-    self->report("work ", rest);
+    inside_report("work ", rest);
 }
 
-static void release(struct copy_output *self, struct held_line *held) {
+static void release(struct held_line *held) {
     if (held->count == 0)
         return;
 
-    report_work(self, held);
+    report_work(held);
     held->reported_us = held->printed_us;
     held->count = 0;
 }
 
 static void release_all(struct copy_output *self) {
     for (int i = 0; i < WORK_LOCKS_MAX; i++)
-        release(self, &self->held[i]);
+        release(&self->held[i]);
 }
 
 /* Returns the place for a lock's lines: its own, or else the one that was unused for longest. */
@@ -97,7 +98,7 @@ static struct held_line *place_of(struct copy_output *self, const char *lock) {
             oldest = held;
     }
 
-    release(self, oldest);
+    release(oldest);
     oldest->reported_us = 0;
     return oldest;
 }
@@ -111,7 +112,7 @@ static void on_match(struct copy_output *self, const struct pattern_match *match
     struct held_line alone = { .count = 0 };
     struct held_line *held = match->kind == WORK_PIECE ? place_of(self, match->lock) : &alone;
     if (!can_merge(&held->match.line, &match->line)) {
-        release(self, held);
+        release(held);
         held->reported_us = 0;
     }
 
@@ -122,9 +123,9 @@ static void on_match(struct copy_output *self, const struct pattern_match *match
 
     if (match->kind != WORK_PIECE) {
         release_all(self);
-        report_work(self, held);
+        report_work(held);
     } else if (held->printed_us - held->reported_us >= MERGE_US) {
-        release(self, held);
+        release(held);
     }
 }
 
@@ -172,7 +173,7 @@ static void on_line(struct copy_output *self, const char *bytes, size_t length) 
     if (matches && match.kind != WORK_ENDS)
         forget_words_before_work(self);
     else if (self->reports_all && line.length > 0)
-        self->report("said ", line.data);
+        inside_report("said ", line.data);
 }
 
 bool copy_output_read(struct copy_output *self, int64_t now_us, bool is_frozen) {
@@ -198,7 +199,7 @@ bool copy_output_read(struct copy_output *self, int64_t now_us, bool is_frozen) 
     release_all(self);
     self->clock_us = now_us;
     if (!is_frozen)
-        self->report("clock ", text_temp("%" PRId64, now_us));
+        inside_report("clock ", text_temp("%" PRId64, now_us));
     return false;
 }
 
@@ -222,7 +223,7 @@ void copy_output_exit(struct copy_output *self, int status, int64_t now_us, bool
     memset(&self->last_words, 0, sizeof self->last_words);
     self->first_matched_us = 0;
     if (!is_expected)
-        self->report("exit ", text_temp("%d %" PRId64 " %s", status, now_us, words.data));
+        inside_report("exit ", text_temp("%d %" PRId64 " %s", status, now_us, words.data));
 }
 
 /* ---- for the reader of the reports ---- */

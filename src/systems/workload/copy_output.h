@@ -28,11 +28,10 @@
 enum { COPY_STREAMS = 2, COPY_LINE_BYTES = 160 };
 
 struct copy_output {
-    void (*report)(const char *word, const char *rest); /* sends ringleader a line */
-    struct patterns *patterns;                          /* owned */
-    struct process stream[COPY_STREAMS];                /* only `out`, our end, and its buffer */
-    int service_fd[COPY_STREAMS];                       /* the ends that the service gets */
-    bool reports_all;                                   /* `said` is wanted */
+    struct patterns *patterns;           /* owned */
+    struct process stream[COPY_STREAMS]; /* only `out`, our end, and its buffer */
+    int service_fd[COPY_STREAMS];        /* the ends that the service gets */
+    bool reports_all;                    /* `said` is wanted */
     /* What is read next has been printed at this time.  The owner sets it whenever it lets a write
      * of the service go on, so that a line is timed within its write() however late it is read. */
     int64_t written_us;
@@ -53,7 +52,7 @@ struct copy_output {
 
 /* Sets all up, with patterns as patterns_open() takes them.  Its errors, and ERR_NO_FD. */
 enum err copy_output_open(struct copy_output *self, const char *const sources[PATTERN_KINDS],
-                          void (*report)(const char *word, const char *rest),
+
                           struct err_info *info);
 
 /* Handles what has been printed until now_us, which must be a time before the call.  Returns true

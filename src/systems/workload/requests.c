@@ -17,31 +17,24 @@
 #include "runtime/program/process.h"
 #include "runtime/program/redact.h"
 #include "runtime/threads/sys.h"
-#include "systems/node/supervisor.h"
+#include "systems/node/inside.h"
 
 #define PAUSE_US (100 * US_PER_MS) /* from the end of a request to the next */
 #define OVERTAKE_US US_PER_S       /* from the start of one that has not ended */
 enum { OUTPUT_MAX_BYTES = 64 << 20, TAIL_BYTES = 2048, WORDS_BYTES = 160 };
 
-static _Noreturn void become_request(const char *command, int output) {
-    supervisor_detach_command();
-    (void)dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
-    (void)dup2(output, STDOUT_FILENO);
-    (void)dup2(output, STDERR_FILENO);
-    execl("/bin/sh", "sh", "-c", command, (char *)NULL);
-    _exit(EXIT_ENVIRONMENT);
-}
-
 static void start(struct requests *self, struct running_request *request, int64_t now_us) {
     int output = memfd_create("request", MFD_CLOEXEC);
     const pid_t pid = output >= 0 ? fork() : -1;
-    if (pid == 0)
-        become_request(self->command, output);
+    if (pid == 0) {
+        inside_detach();
+        inside_run_shell(self->command, NULL, -1, output, output);
+    }
 
     self->next_us = now_us + OVERTAKE_US;
     if (pid < 0) {
         sys_close(&output);
-        self->report("refused ", "no process to run in");
+        inside_report("refused ", "no process to run in");
         return;
     }
 
@@ -67,18 +60,17 @@ void requests_serve(struct requests *self, int64_t now_us) {
             if (now_us >= self->next_us)
                 start(self, request, now_us);
         } else if (now_us - request->started_us >= REQUEST_LIMIT_S * US_PER_S) {
-            self->report("refused ", text_temp("no end within %d s", REQUEST_LIMIT_S));
+            inside_report("refused ", text_temp("no end within %d s", REQUEST_LIMIT_S));
             end(request);
         } else if (output_bytes(request) > OUTPUT_MAX_BYTES) {
-            self->report("refused ", "too much output");
+            inside_report("refused ", "too much output");
             end(request);
         }
     }
 }
 
 /* Only the request's own words are quoted, which tells them from ours. */
-static void report_failure(const struct requests *self, const struct running_request *request,
-                           int status) {
+static void report_failure(const struct running_request *request, int status) {
     char tail[TAIL_BYTES];
     const off_t bytes = output_bytes(request);
     const ssize_t length = redact_pread(request->output, tail, sizeof tail,
@@ -88,8 +80,8 @@ static void report_failure(const struct requests *self, const struct running_req
     struct last_words printed = { .since_error = 0 };
     last_words_take(&printed, tail, length > 0 ? (size_t)length : 0);
     last_words_describe(&printed, &words);
-    self->report("refused ",
-                 words.length > 0 ? text_temp("`%s`", words.data) : text_temp("status %d", status));
+    inside_report("refused ", words.length > 0 ? text_temp("`%s`", words.data)
+                                               : text_temp("status %d", status));
 }
 
 void requests_take_exit(struct requests *self, pid_t pid, int status, int64_t now_us) {
@@ -99,9 +91,9 @@ void requests_take_exit(struct requests *self, pid_t pid, int status, int64_t no
 
         if (status == 0) {
             self->served_us = now_us;
-            self->report("served ", text_temp("%" PRId64, now_us));
+            inside_report("served ", text_temp("%" PRId64, now_us));
         } else {
-            report_failure(self, &self->running[i], status);
+            report_failure(&self->running[i], status);
         }
 
         if (pid == self->newest)

@@ -12,12 +12,11 @@
 
 enum { REQUEST_LIMIT_S = 30 }; /* then a request is killed */
 
-/* It begins all zero, but for the first two. */
+/* It begins all zero, but for `command`. */
 struct requests {
-    const char *command;                                /* for a shell, borrowed; "": none */
-    void (*report)(const char *word, const char *rest); /* sends ringleader a line */
-    int64_t next_us;                                    /* when the next is started */
-    int64_t served_us;                                  /* when the last has succeeded */
+    const char *command; /* for a shell, borrowed; "": none */
+    int64_t next_us;     /* when the next is started */
+    int64_t served_us;   /* when the last has succeeded */
     pid_t newest;
     struct running_request {
         pid_t pid;  /* and its group; 0: this place is free */
