@@ -6,6 +6,7 @@
 #include "systems/disk/full.h"
 
 #include "core/base/macros.h"
+#include "runtime/threads/sys.h"
 
 #ifdef __linux__
 #include <errno.h>
@@ -186,15 +187,12 @@ static bool is_on_disk(struct held_call *self, const char *path) {
 
 /* Reads the position and the flags of the descriptor that the call names. */
 static bool read_descriptor(const struct held_call *self, uint64_t *position, long *flags) {
-    char path[64], text[128] = "";
+    char path[64], text[128];
     snprintf(path, sizeof path, "/proc/%u/fdinfo/%d", self->call->pid,
              (int)argument(self, self->syscall->fd));
-    const int fd = open(path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0)
+    if (!sys_read_file(path, text, sizeof text))
         return false;
 
-    (void)!read(fd, text, sizeof text - 1);
-    close(fd);
     const char *at_position = strstr(text, "pos:"), *at_flags = strstr(text, "flags:");
     if (at_position == NULL || at_flags == NULL)
         return false;

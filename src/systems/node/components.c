@@ -12,7 +12,6 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include "core/base/text.h"
@@ -37,9 +36,8 @@ struct components {
 };
 
 struct components *components_open(const char *manager, const char *server) {
-    struct components *self =
-        mmap(NULL, sizeof *self, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    if (self == MAP_FAILED)
+    struct components *self = sys_shared_memory(sizeof *self);
+    if (self == NULL)
         return NULL;
 
     self->text[COMPONENT_MANAGER] = manager;

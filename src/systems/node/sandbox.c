@@ -18,6 +18,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/trace/node_names.h"
+#include "runtime/threads/sys.h"
 #include "systems/network/netlink.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/writes.h"
@@ -59,12 +60,8 @@ static bool write_file(const char *path, const char *text) {
 
 /* Does the file of a kernel setting begin with this digit? */
 static bool is_set_to(const char *path, char digit) {
-    char value = '\0';
-    const int fd = open(path, O_RDONLY | O_CLOEXEC);
-    const bool is = fd >= 0 && read(fd, &value, 1) == 1 && value == digit;
-    if (fd >= 0)
-        close(fd);
-    return is;
+    char value[2];
+    return sys_read_file(path, value, sizeof value) && value[0] == digit;
 }
 
 const char *sandbox_advice(void) {

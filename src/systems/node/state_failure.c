@@ -1,7 +1,6 @@
 /* Counts the failures of a `state` command, which its member starts anew five times a second. */
 #include "systems/node/state_failure.h"
 
-#include <ctype.h>
 #include <string.h>
 
 #include "core/base/macros.h"
@@ -32,13 +31,8 @@ static bool speaks_of_server(const char *error) {
     static const char *const signs[] = { "connect",     "refused",  "timeout",
                                          "timed out",   "deadline", "starting",
                                          "unavailable", "loading",  "socket" };
-    char lower[sizeof((struct state_failure *)NULL)->how];
-    text_copy(lower, sizeof lower, error);
-    for (char *at = lower; *at != '\0'; at++)
-        *at = (char)tolower((unsigned char)*at);
-
     for (size_t i = 0; i < COUNT_OF(signs); i++) {
-        if (strstr(lower, signs[i]) != NULL)
+        if (text_find(error, strlen(error), signs[i]) >= 0)
             return true;
     }
 

@@ -515,17 +515,17 @@ void writes_describe_event(const struct event *event, struct text *out) {
         return;
     }
 
-    const bool one = own->write_count == 1;
     if (kind == SYSTEM_EVENT_SERVED) {
         text_addf(out, "%s has %s %s write%s", client_name(client_of_node(event->node)).data,
                   short_count(own->write_count).data, own->is_lost ? "lost" : "acknowledged",
-                  one ? "" : "s");
+                  plural(own->write_count));
         writes_describe_times(event->span_from_us, event->span_until_us, out);
         return;
     }
 
-    text_addf(out, "%s acknowledged write%s", short_count(own->write_count).data, one ? "" : "s");
+    text_addf(out, "%s acknowledged write%s", short_count(own->write_count).data,
+              plural(own->write_count));
     if (kind == SYSTEM_EVENT_LOST)
-        text_addf(out, " %s LOST, written", one ? "is" : "are");
+        text_addf(out, " %s LOST, written", own->write_count == 1 ? "is" : "are");
     describe_span(span_of(event), out);
 }
