@@ -156,8 +156,7 @@ void environment_of_member(const struct trace_header *header, const struct syste
                            uint8_t node, const char *shared, struct text *out) {
     const struct system_setup *setup = system_setup(header);
     const struct node_set store = header_store(header);
-    const struct node_set group =
-        set_has(store, node) ? store : set_minus(set_all(header->elect.nodes), store);
+    const struct node_set group = set_has(store, node) ? store : header_copies(header);
 
     environment_add(out, MEMBER_SELF_VARIABLE, node_name(node));
     add_hosts(out, "NODE", header, set_of(node));

@@ -65,7 +65,7 @@ static const char *noun(const struct service *self) {
 void service_init(struct service *self, struct host *host) {
     self->host = host;
     self->store = header_store(&host->header);
-    self->copies = set_minus(set_all(host->header.elect.nodes), self->store);
+    self->copies = header_copies(&host->header);
     work_init(&self->work, &host->header);
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {

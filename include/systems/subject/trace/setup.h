@@ -115,6 +115,9 @@ bool header_has_last_step(const struct trace_header *header);
 /* The nodes of a service's store; none for a real system. */
 struct node_set header_store(const struct trace_header *header);
 
+/* All other nodes: the copies of a service. */
+struct node_set header_copies(const struct trace_header *header);
+
 /* The nodes that run the system's file: all nodes of a real system, or the store of a service. */
 struct node_set header_system_nodes(const struct trace_header *header);
 

@@ -64,5 +64,15 @@ struct outage state_write_outage(const struct state *state, int64_t from_us, int
 /* Who leads the system's nodes.  In a service these are not the leaders of the run. */
 const struct availability *state_system_leaders(const struct state *state);
 
+/* The nodes of a service's store; none for a real system. */
+static inline struct node_set state_store(const struct state *state) {
+    return state->voters.with[STANDING_STORE];
+}
+
+/* The nodes that are not of the store: the copies of a service. */
+static inline struct node_set state_copies(const struct state *state) {
+    return set_minus(set_all(state->elect.nodes), state_store(state));
+}
+
 /* Is there a store, of which no node that is awake and open to the copies leads? */
 bool state_store_is_away(const struct state *state);

@@ -93,8 +93,7 @@ struct work_lock {
 };
 
 struct work_copy {
-    uint64_t pieces;       /* lines that matched --works */
-    int64_t worked_us;     /* the last of them, or of those that matched --begins */
+    int64_t worked_us;     /* its last line that matched --works or --begins */
     int64_t told_us;       /* its last line that matched --ends */
     int64_t paused_us;     /* when it was last paused, … */
     int64_t resumed_us;    /* … resumed, … */
@@ -147,6 +146,11 @@ static inline bool work_is_scheduled(const struct work *self) {
 struct node_set work_leaders(const struct work *self, int64_t now_us);
 /* The copies that work under any lock at now_us. */
 struct node_set work_all_workers(const struct work *self, int64_t now_us);
+/* When the copy's present stretch of work began, or now_us if it has none.  No stretch ends within
+ * the last WORK_LAG_US, since its lines may still be on their way. */
+int64_t work_since_us(const struct work *self, uint8_t node, int64_t now_us);
+/* The copy that has printed the last line of work, or NODE_NONE. */
+uint8_t work_last_worker(const struct work *self);
 /* The copies that are in a split brain at now_us, or none. */
 struct node_set work_split_at(const struct work *self, int64_t now_us);
 /* The latest overlap under the lock of this number, summed up to now_us. */

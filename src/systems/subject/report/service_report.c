@@ -32,7 +32,6 @@
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/report/configuration_report.h"
-#include "systems/subject/trace/work_stretches.h"
 #include "systems/subject/trace/work_summary.h"
 
 #define LANE_WORKS LANE_LEADER
@@ -44,7 +43,7 @@
 
 static void describe_service(const struct trace_header *header, struct text *out) {
     const struct node_set store = header_store(header);
-    const struct node_set copies = set_minus(set_all(header->elect.nodes), store);
+    const struct node_set copies = header_copies(header);
     text_addf(out, "This test ran %d cop%s of the service %s (%s) on one machine, in real time.",
               set_count(copies), set_count(copies) == 1 ? "y" : "ies", header->programs.command,
               short_names(copies).data);
@@ -201,20 +200,28 @@ static bool shows_work(const struct timeline *timeline, uint8_t node) {
     return count > 0 && stretch[count - 1].state == LANE_WORKS;
 }
 
+/* Returns when the stretch of a copy ended that has just ceased to work. */
+static int64_t worked_until_us(const struct work *work, uint8_t node) {
+    int64_t until_us = work->copy[node].worked_us;
+    for (uint8_t lock = 0; lock < work->lock_count && work->is_belief; lock++)
+        until_us = time_max(until_us, work->lock[lock].clock_us);
+    return until_us;
+}
+
 /* A copy's work is known only in hindsight, so its lane is set back to its first and last line. */
 static void update_lanes(struct run_record *record, int64_t now_us) {
     const struct work *work = &system_state(&record->state)->work;
-    const struct node_set working = work_stretches_open(work, now_us);
+    const struct node_set working = work_all_workers(work, now_us - WORK_LAG_US);
     for (uint8_t node = 0; node < record->header.elect.nodes; node++) {
         const bool has_worked = shows_work(&record->timeline, node);
         if (set_has(working, node) && !has_worked)
-            set_lane(record, node, work_stretches_from_us(work, node, now_us), LANE_WORKS);
+            set_lane(record, node, work_since_us(work, node, now_us), LANE_WORKS);
         if (set_has(working, node))
             continue;
 
         /* A single line gets a microsecond, so that it is seen. */
         if (has_worked)
-            set_lane(record, node, work_stretches_until_us(work, node) + 1, LANE_STANDBY);
+            set_lane(record, node, worked_until_us(work, node) + 1, LANE_STANDBY);
         set_lane(record, node, now_us, state_without_work(record, node, now_us));
     }
 }

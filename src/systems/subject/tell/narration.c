@@ -11,7 +11,6 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "core/trace/voters.h"
-#include "systems/subject/tell/why_service.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/stale.h"
@@ -81,7 +80,7 @@ bool narrate_system_event(struct narration_sink *sink, const struct state *befor
 void narrate_service_setup(const struct trace_header *header, struct text *headline,
                            struct text *remark) {
     const struct node_set store = header_store(header);
-    const struct node_set copies = set_minus(set_all(header->elect.nodes), store);
+    const struct node_set copies = header_copies(header);
     text_addf(headline, "%s each run `%s`", short_names(copies).data, header->programs.command);
 
     text_addf(remark, "the store is on %s: ", short_names(store).data);
@@ -93,7 +92,7 @@ static void describe_role(const struct state *before, const struct event *event,
     const char *node = node_name(event->node), *role = event->role_name;
     if (text_equal(role, ROLE_NAME_STORE_LEADER))
         text_addf(out, "%s leads the store", node);
-    else if (set_has(why_service_store(before), event->node) && text_equal(role, "store"))
+    else if (set_has(state_store(before), event->node) && text_equal(role, "store"))
         text_addf(out, "%s serves as the store", node);
     else if (text_equal(role, ROLE_NAME_WORKING))
         text_addf(out, "%s works beside the leader", node);
@@ -129,7 +128,7 @@ bool narrate_service_event(struct narration_sink *sink, const struct state *befo
         narrate_job(sink, work, event);
     if (!is_role && event->kind != EVENT_LEASE)
         return false;
-    if (work->groups.has_job && set_has(why_service_copies(before), event->node))
+    if (work->groups.has_job && set_has(state_copies(before), event->node))
         return true;
 
     struct text line = text_local(NARRATED_LINE_BYTES);

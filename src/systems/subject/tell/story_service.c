@@ -145,7 +145,7 @@ static void on_role(struct story *self, const struct state *before, const struct
         !text_equal(role, ROLE_NAME_UNKNOWN)) {
         own->is_returning = false;
         /* That a copy competes again is only a guess from the time. */
-        if (set_has(before->voters.with[STANDING_STORE], event->node))
+        if (set_has(state_store(before), event->node))
             steps_add(self, before, STORY_BACK, event->t_us, event->node);
     }
 
@@ -273,14 +273,10 @@ static void tell_outage(struct story *self, const struct state *state,
         return;
 
     const struct work *work = &system_state(state)->work;
-    uint8_t last = 0;
-    for (uint8_t i = 1; i < NODES_MAX; i++)
-        last = work->copy[i].worked_us > work->copy[last].worked_us ? i : last;
-
     told_work(self)->outage_us = cost->last.from_us;
     struct story_step *step =
         add_work(self, state, SYSTEM_STEP_NO_WORK, cost->last.from_us, NODE_NONE);
-    rest_on_work(self, step, set_of(last));
+    rest_on_work(self, step, set_of(work_last_worker(work)));
     for (uint8_t i = 0; i < work->lock_count && work->lock_count > 1; i++) {
         if (time_max(work->lock[i].last_us, work->ready_us) == cost->last.from_us)
             steps_quote(step, work->lock[i].name);
@@ -292,7 +288,7 @@ static bool is_steady(const struct story *self, const struct state *state, int64
     const struct work *work = &system_state(state)->work;
     if (work->ready_us == TIME_NEVER || state_needs_heal(state) ||
         !set_equal(state_awake(state), state_live(state)) ||
-        !set_is_empty(set_minus(state->voters.with[STANDING_STORE], state_live(state))) ||
+        !set_is_empty(set_minus(state_store(state), state_live(state))) ||
         !set_is_empty(work_split_at(work, now_us)))
         return false;
 

@@ -31,7 +31,6 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
-#include "systems/subject/trace/work_stretches.h"
 
 #define OVERLAP_TOLD_US (10 * US_PER_S) /* after its end, the status line still tells of it */
 
@@ -91,21 +90,6 @@ const struct work_lock *why_service_vacant_lock(const struct state *state, int64
     return NULL;
 }
 
-/* Returns the copy that has printed the last line of work, or NODE_NONE. */
-static uint8_t last_worker(const struct state *state) {
-    const struct work *work = &system_state(state)->work;
-    uint8_t last = NODE_NONE;
-    int64_t last_us = TIME_PAST;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (work->copy[node].worked_us > last_us) {
-            last = node;
-            last_us = work->copy[node].worked_us;
-        }
-    }
-
-    return last;
-}
-
 /* ---- one node, and the store ---- */
 
 static bool has_role(const struct state *state, uint8_t node, const char *role) {
@@ -123,7 +107,7 @@ const char *why_service_word(const struct state *state, uint8_t node, int64_t no
     const enum node_status status = why_service_status(state, node, now_us);
     if (status == STATUS_DOWN || status == STATUS_PAUSED)
         return status == STATUS_DOWN ? "down" : "paused";
-    if (set_has(why_service_store(state), node))
+    if (set_has(state_store(state), node))
         return has_role(state, node, ROLE_NAME_STORE_LEADER) ? "store leader" : "store";
     if (status == STATUS_LEADER)
         return ROLE_NAME_WORKING;
@@ -135,7 +119,7 @@ const char *why_service_word(const struct state *state, uint8_t node, int64_t no
 }
 
 bool why_service_is_cut_off(const struct state *state, uint8_t node) {
-    const struct node_set store = why_service_store(state);
+    const struct node_set store = state_store(state);
     return set_is_empty(set_and(store, cuts_mutual(&state->cuts, node)));
 }
 
@@ -162,7 +146,7 @@ static enum remedy remedy_for(const struct state *state, struct node_set nodes) 
 }
 
 const char *why_service_store_trouble(const struct state *state, enum remedy *remedy) {
-    const struct node_set store = why_service_store(state);
+    const struct node_set store = state_store(state);
     const struct node_set awake = set_and(store, state_awake(state));
     const struct node_set starting =
         set_or(with_role(state, awake, ROLE_NAME_STARTING), with_role(state, awake, ""));
@@ -240,8 +224,8 @@ static struct phrase tell_start(const struct state *state) {
 
 /* Tells of a time in which no copy works, or none under one of the locks. */
 static struct phrase tell_vacancy(const struct state *state, int64_t now_us, struct synopsis *out) {
-    const struct node_set copies = why_service_copies(state);
-    const uint8_t last = last_worker(state);
+    const struct node_set copies = state_copies(state);
+    const uint8_t last = work_last_worker(&system_state(state)->work);
     const struct node_set holder = last == NODE_NONE ? SET_EMPTY : set_of(last);
     const struct phrase nobody = nobody_works(state, now_us);
     struct phrase obstacle = first_obstacle(state, holder, now_us);
@@ -267,7 +251,7 @@ static struct phrase tell_work(const struct state *state, struct node_set worker
                                struct synopsis *out) {
     const struct work *work = &system_state(state)->work;
     const struct work_overlap latest = work_cost(work, now_us).latest;
-    const struct node_set others = set_minus(why_service_copies(state), workers);
+    const struct node_set others = set_minus(state_copies(state), workers);
     const struct phrase obstacle = first_obstacle(state, workers, now_us);
     if (!why_phrase_is_empty(&obstacle)) {
         out->tone = SITUATION_WARN;
@@ -360,8 +344,7 @@ static void add_overlap(const struct state *state, const struct work_overlap *ov
 
 static void explain_store(const struct view *view, uint8_t node, struct why *out) {
     const struct state *state = view->state;
-    const char *name =
-        set_count(why_service_store(state)) > 1 ? "a node of the store" : "the store";
+    const char *name = set_count(state_store(state)) > 1 ? "a node of the store" : "the store";
     const char *status = "";
     if (!state->node[node].live)
         status = state->node[node].started ? ", and is down" : ", and has not started";
@@ -411,9 +394,8 @@ static void explain_copy(const struct view *view, uint8_t node, int64_t now_us, 
     }
 
     if (works)
-        why_answer(
-            out, "%s has been working since %s", node_name(node),
-            words_moment(work_stretches_from_us(&system_state(state)->work, node, now_us)).data);
+        why_answer(out, "%s has been working since %s", node_name(node),
+                   words_moment(work_since_us(&system_state(state)->work, node, now_us)).data);
     else if (text_equal(word, ROLE_NAME_STANDBY))
         why_answer(out, "%s is on standby: it runs, but does not work", node_name(node));
     else
@@ -436,7 +418,7 @@ static void explain_copy(const struct view *view, uint8_t node, int64_t now_us, 
 }
 
 void why_service_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
-    if (set_has(why_service_store(view->state), node))
+    if (set_has(state_store(view->state), node))
         explain_store(view, node, out);
     else
         explain_copy(view, node, time_max(now_us, view->state->now_us), out);
@@ -452,7 +434,7 @@ void why_service_node(const struct view *view, uint8_t node, int64_t now_us, str
 /* ---- why: an event ---- */
 
 static const char *meaning_of_role(const struct state *state, const struct event *event) {
-    if (event->node < NODES_MAX && set_has(why_service_store(state), event->node))
+    if (event->node < NODES_MAX && set_has(state_store(state), event->node))
         return "ringleader asks each node of the store for its state several times a second. Its "
                "log may give the reason";
     if (event->kind != EVENT_ROLE || event->role == ROLE_LEADER)
@@ -490,7 +472,7 @@ static void explain_violation(const struct state *state, const struct event *eve
     } else {
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             const struct phrase obstacle = obstacle_of(state, node, event->t_us);
-            if (set_has(why_service_copies(state), node) && !why_phrase_is_empty(&obstacle))
+            if (set_has(state_copies(state), node) && !why_phrase_is_empty(&obstacle))
                 why_fact(out, "copy", "%s", obstacle.data);
         }
 

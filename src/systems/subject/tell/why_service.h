@@ -18,16 +18,6 @@
 #include "core/trace/state.h"
 #include "systems/subject/trace/work.h"
 
-/* The nodes of the store. */
-static inline struct node_set why_service_store(const struct state *state) {
-    return state->voters.with[STANDING_STORE];
-}
-
-/* The nodes that run the service. */
-static inline struct node_set why_service_copies(const struct state *state) {
-    return set_minus(set_all(state->elect.nodes), why_service_store(state));
-}
-
 /* The copies to show as working under a lock: those of a split brain, or else the latest alone. */
 struct node_set why_service_holders(const struct state *state, uint8_t lock, int64_t now_us);
 /* The copies to show as working under any lock. */

@@ -17,10 +17,6 @@ enum { HOLDER_JOBS = 3 }; /* a copy that has run so many in a row holds the sche
 
 /* ---- the faults ---- */
 
-static struct node_set store_of(const struct state *state) {
-    return state->voters.with[STANDING_STORE];
-}
-
 /* It is not known which node of the store a copy uses, so it needs them all. */
 static bool is_cut_off(const struct state *state, uint8_t node) {
     const struct node_set reached = set_and(cuts_mutual(&state->cuts, node), state_awake(state));
@@ -28,8 +24,8 @@ static bool is_cut_off(const struct state *state, uint8_t node) {
         system_state(state)->work.copy[node].unanswered_us != TIME_NEVER)
         return true;
 
-    return set_is_empty(store_of(state)) ? !state_is_majority(state, reached)
-                                         : !set_is_empty(set_minus(store_of(state), reached));
+    return set_is_empty(state_store(state)) ? !state_is_majority(state, reached)
+                                            : !set_is_empty(set_minus(state_store(state), reached));
 }
 
 static bool is_struck(const struct state *state, uint8_t node) {
@@ -51,7 +47,7 @@ static void on_clock(struct job_faults *self, const struct state *state) {
 
 struct node_set job_faults_follow(struct job_faults *self, const struct state *state,
                                   const struct command *command) {
-    const struct node_set store = store_of(state), before = self->struck;
+    const struct node_set store = state_store(state), before = self->struck;
     struct node_set struck = SET_EMPTY;
     for (uint8_t i = 0; i < state->elect.nodes; i++)
         struck = is_struck(state, i) ? set_with(struck, i) : struck;

@@ -47,8 +47,11 @@ bool header_has_last_step(const struct trace_header *header) {
 }
 
 struct node_set header_store(const struct trace_header *header) {
-    const uint8_t nodes = header->elect.nodes;
-    return set_minus(set_all(nodes), set_all((uint8_t)(nodes - system_setup(header)->store_nodes)));
+    return set_minus(set_all(header->elect.nodes), header_copies(header));
+}
+
+struct node_set header_copies(const struct trace_header *header) {
+    return set_all((uint8_t)(header->elect.nodes - system_setup(header)->store_nodes));
 }
 
 struct node_set header_system_nodes(const struct trace_header *header) {

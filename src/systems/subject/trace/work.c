@@ -478,12 +478,10 @@ static void on_line(struct work *self, const struct event *event) {
         skip_first_election(self, lock, t_us);
 
     take_turn(self, lock, event->node, t_us);
-    if (self->is_belief) {
+    if (self->is_belief)
         on_begin(self, lock, event, t_us);
-    } else {
-        copy->pieces += 1 + own->merged_lines;
+    else
         on_piece(self, lock, event->node, time_max(t_us, lock->last_us));
-    }
 }
 
 /* The store owes the copy no answer from t_us on. */
@@ -628,6 +626,26 @@ struct node_set work_all_workers(const struct work *self, int64_t now_us) {
     for (uint8_t i = 0; i < self->lock_count; i++)
         workers = set_or(workers, work_workers(self, i, now_us));
     return workers;
+}
+
+int64_t work_since_us(const struct work *self, uint8_t node, int64_t now_us) {
+    int64_t since_us = now_us;
+    for (uint8_t lock = 0; lock < self->lock_count; lock++) {
+        if (set_has(work_workers(self, lock, now_us - WORK_LAG_US), node))
+            since_us = time_min(since_us, self->lock[lock].stretch[node].first_us);
+    }
+
+    return since_us;
+}
+
+uint8_t work_last_worker(const struct work *self) {
+    uint8_t last = 0;
+    for (uint8_t i = 1; i < NODES_MAX; i++) {
+        if (self->copy[i].worked_us > self->copy[last].worked_us)
+            last = i;
+    }
+
+    return self->copy[last].worked_us != TIME_PAST ? last : NODE_NONE;
 }
 
 struct node_set work_split_at(const struct work *self, int64_t now_us) {

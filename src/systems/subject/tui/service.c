@@ -21,7 +21,6 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
-#include "systems/subject/trace/work_stretches.h"
 #include "systems/subject/tui/sandbox.h"
 #include "tui/draw/look.h"
 #include "tui/draw/strip.h"
@@ -34,7 +33,7 @@
 #define BAR_STEP_US (30 * US_PER_S) /* a bar shows this much time, or a multiple of it */
 
 static bool is_store(const struct state *state, uint8_t node) {
-    return set_has(why_service_store(state), node);
+    return set_has(state_store(state), node);
 }
 
 static void describe_node(const struct state *state, uint8_t node, int64_t now_us,
@@ -96,7 +95,7 @@ static enum style add_headline(const struct view *view, int64_t now_us, struct t
                                                            : "under different locks");
     } else {
         const int64_t since_us =
-            work_stretches_from_us(&system_state(state)->work, set_first(workers), now_us);
+            work_since_us(&system_state(state)->work, set_first(workers), now_us);
         text_addf(out, "★ %s works\nfor %s\n", words_names(workers).data,
                   figure_time(now_us - since_us).data);
     }
@@ -111,7 +110,7 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
     const struct state *state = view->state;
     const struct node_set workers = why_service_workers(state, now_us);
     const struct node_set split = summary_split_brain_at(state, now_us);
-    const struct node_set copies = why_service_copies(state);
+    const struct node_set copies = state_copies(state);
     const struct work_lock *vacant = why_service_vacant_lock(state, now_us);
     const char *trouble = why_service_store_trouble(state, NULL);
 
@@ -236,7 +235,7 @@ static void add_wait(struct panel *panel) {
         add_either(panel, STYLE_WARN, "cannot reach the store",
                    panel->cols >= 18 ? "cannot reach store" : "✂ store");
     else
-        add_unreached(panel, why_service_store(panel->view->state));
+        add_unreached(panel, state_store(panel->view->state));
 }
 
 static void add_copy(struct panel *panel) {
@@ -318,7 +317,7 @@ void service_describe_bars(const struct view *view, struct bars *out) {
     /* The marks differ in shape as well as in colour.  STYLE_BAD would reverse a full block into a
      * blank. */
     *out = (struct bars){
-        .nodes = why_service_copies(view->state),
+        .nodes = state_copies(view->state),
         .span_us = bar_span_us(work),
         .marks[CELL_WORKS] = { "━", "=", STYLE_GOOD, works },
         .marks[CELL_OVERLAP] = { "█", "#", STYLE_ERROR, two },
@@ -335,7 +334,7 @@ void service_describe_bars(const struct view *view, struct bars *out) {
 
 /* Can a copy of a service begin to work if nothing is repaired?  It needs a store that runs. */
 static bool work_can_come(const struct state *state) {
-    const struct node_set store = why_service_store(state), awake = state_awake(state);
+    const struct node_set store = state_store(state), awake = state_awake(state);
     return !state_is_ready(state) ||
            (!set_is_empty(set_minus(awake, store)) && !set_is_empty(set_and(awake, store)));
 }
@@ -343,7 +342,7 @@ static bool work_can_come(const struct state *state) {
 /* The leader is a copy that works.  A partition cuts off that one, or else the selected copy, or
  * the first.  Nothing goes with it, least of all the store. */
 static struct key_targets aim(const struct state *state, int64_t now_us, uint8_t selected) {
-    const struct node_set copies = why_service_copies(state);
+    const struct node_set copies = state_copies(state);
     const struct work *work = &system_state(state)->work;
     const struct node_set holders = work_is_scheduled(work) ? work_leaders(work, now_us)
                                                             : why_service_holders(state, 0, now_us);
@@ -361,7 +360,7 @@ static struct key_targets aim(const struct state *state, int64_t now_us, uint8_t
 
 /* Does a running copy reach a store that serves?  Otherwise a service may work on or not. */
 static bool must_work(const struct state *state) {
-    const struct node_set running = set_and(why_service_copies(state), state_awake(state));
+    const struct node_set running = set_and(state_copies(state), state_awake(state));
     bool can_work = false;
     for (uint8_t node = 0; node < state->elect.nodes; node++)
         can_work |= set_has(running, node) && !why_service_is_cut_off(state, node);
