@@ -45,17 +45,3 @@ void systems_describe(const char *name, struct text *version, struct text *insta
 /* Sets *out, which is never freed, to the source of a short subclass of a built-in system or store.
  */
 enum err systems_subclass(const struct builtin *system, const char **out, struct err_info *info);
-
-/* Starts a shell command in a member, without input.  On failure it returns NULL, and *info says
- * why. */
-struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_info *info);
-
-/* Ends the command and frees the job.  NULL is allowed. */
-void exec_job_close(struct exec_job *self);
-
-/* Returns the exit status as a shell reports it, or -1 if the command still runs.  Meanwhile it
- * keeps the job's log from growing without bound. */
-int exec_job_status(struct exec_job *self);
-
-/* Adds the path of the file that has the command's stdout and stderr. */
-void exec_job_output(const struct exec_job *self, struct text *path);

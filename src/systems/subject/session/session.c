@@ -2,6 +2,7 @@
 #include "systems/subject/session/session.h"
 
 #include <stddef.h>
+#include <string.h>
 
 #include "core/base/error.h"
 #include "core/base/require.h"
@@ -12,12 +13,14 @@
 #include "core/trace/command.h"
 #include "core/trace/header.h"
 #include "core/trace/state.h"
+#include "runtime/io/builtin.h"
+#include "runtime/session/catalog.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"
+#include "systems/adapters.h"
 #include "systems/subject/session/kept_logs.h"
 #include "systems/subject/session/machine_probe.h"
 #include "systems/subject/session/settings.h"
-#include "systems/subject/session/system_catalog.h"
 #include "systems/subject/session/system_file.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/action.h"
@@ -160,6 +163,56 @@ static void find_unfinished(const struct state *state, struct unfinished *out) {
         out->result = "the clients to read their writes back";
 }
 
+/* ---- the built-in systems ---- */
+
+static const struct catalog_alias aliases[] = {
+    { "postgres", "patroni", .is_server = true },
+    { "postgresql", "patroni", .is_server = false },
+    { "pg", "patroni", .is_server = false },
+    { "redis-server", "redis", .is_server = true },
+    { "redis-sentinel", "redis", .is_server = true },
+    { "sentinel", "redis", .is_server = false },
+    { "valkey-server", "valkey", .is_server = true },
+    { "mongod", "mongodb", .is_server = true },
+    { "mongo", "mongodb", .is_server = false },
+    { "nats-server", "nats", .is_server = true },
+    { "rabbitmq-server", "rabbitmq", .is_server = true },
+    { "rabbit", "rabbitmq", .is_server = false },
+    { "k8s", "kubernetes", .is_server = false },
+    { "zk", "zookeeper", .is_server = false },
+    { "vrrp", "keepalived", .is_server = false },
+    { "mysqld", "mysql", .is_server = true },
+    { "corosync", "pacemaker", .is_server = true },
+    { "repmgrd", "repmgr", .is_server = true },
+    { .word = NULL },
+};
+
+static enum err help(const char *name, const char **out, struct err_info *info) {
+    const struct builtin *found = builtin_row(systems, name, strlen(name));
+    if (found == NULL)
+        found = builtin_row(stores, name, strlen(name));
+    return found != NULL ? system_file_text(found, "help", out, info) : ERR_NONE;
+}
+
+static const struct catalog catalog = {
+    .entries = systems,
+    .scenarios = system_scenarios,
+    .aliases = aliases,
+    /* Each has its own commands and time limits, in its file. */
+    .not_inherited = SETTINGS_OF_SERVICES | SETTINGS_OF_APPS | SETTINGS_OF_WORK |
+                     SETTINGS_OF_SHAPE | SETTING_BIT(STATE) | SETTING_BIT(CLIENT) |
+                     SETTING_BIT(FAILOVER) | SETTING_BIT(OVERLAP) | SETTING_BIT(VOTERS) |
+                     SETTING_BIT(CONFIG),
+    /* Not all of ours, since systems have some of those names, too: Redis --quorum, NATS --trace.
+     */
+    .reserved_options =
+        " --max-downtime --max-lost --set --report --format --timeouts --only --keep "
+        "--config --engine --seed --time --app --works --request ",
+    .help = help,
+};
+
+/* ---- the two subjects ---- */
+
 const struct subject_session system_session = {
     .is_meant = system_is_meant,
     .complete = complete_system,
@@ -167,7 +220,7 @@ const struct subject_session system_session = {
     .dry_run = dry_run,
     .start = systems_open,
     .find_unfinished = find_unfinished,
-    .catalog = &system_catalog,
+    .catalog = &catalog,
     .open_logs = kept_logs_open,
 };
 

@@ -1,16 +1,13 @@
-/* Real systems such as etcd: their file, their settings, and shell commands in their members.
+/* Real systems such as etcd: their file, their settings, and their start.
  *
  * A system's file is a script, built in or the user's, that is called with a verb: `version`,
  * `start`, `state`, `write` or `read`.  Its head has lines such as "# system: etcd" and "# install:
  * ...".  Without such a file, the options --state and --client give the commands. */
 #include "systems/subject/session/systems.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 #include "core/base/error.h"
 #include "core/base/macros.h"
@@ -507,63 +504,4 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     }
 
     return err == ERR_NONE ? system_open(header, &config, &programs_launcher, out, info) : err;
-}
-
-/* ---- a shell command in a member -------------------------------------------------------- */
-
-struct exec_job {
-    struct process process;
-};
-
-struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_info *info) {
-    struct text line = text_local(PROGRAM_COMMAND_BYTES);
-
-    /* --run names this process, whose member it is. */
-    text_addf(&line, "exec </dev/null >&2 /proc/%ld/exe exec %s --run %ld -- sh -c ",
-              (long)getpid(), node_name(node), (long)getpid());
-
-    /* The outer shell stays in our process group.  What leaves that group loses its pipe with it,
-     * and cannot fill the disk.  The command, which is $0, writes through `cat` to the log.  A
-     * pipeline has the status of its last part, so the command's own goes round the pipe on
-     * descriptor 3, and becomes the argument of `exit`. */
-    text_add_argument(&line,
-                      "exit $({ { sh -c \"$0\" 2>&1 3>&-; echo $? >&3; } | cat >&2; } 3>&1)");
-    text_add_char(&line, ' ');
-    text_add_argument(&line, command);
-
-    struct exec_job *self = line.cut ? NULL : calloc(1, sizeof *self);
-    err_info_describe(info, "the command is too long, or there is not enough memory");
-    if (self != NULL && programs_open(info) == ERR_NONE &&
-        process_start(&self->process, &programs_launcher, line.data, info) == ERR_NONE)
-        return self;
-
-    exec_job_close(self);
-    return NULL;
-}
-
-void exec_job_close(struct exec_job *self) {
-    if (self == NULL)
-        return;
-
-    /* The pid is also the id of its group, and is gone once the process is closed. */
-    const pid_t group = self->process.pid;
-    process_close(&self->process);
-
-    /* The shell is our orphan now.  Its node cannot end before it is waited for. */
-    while (group != 0 && (waitpid(-group, NULL, 0) > 0 || errno == EINTR))
-        continue;
-    free(self);
-}
-
-int exec_job_status(struct exec_job *self) {
-    process_reap(&self->process);
-    const int status = self->process.status;
-    if (self->process.pid == 0)
-        return process_shell_status(status);
-    process_trim_log(&self->process);
-    return -1;
-}
-
-void exec_job_output(const struct exec_job *self, struct text *path) {
-    process_log(&self->process, path);
 }

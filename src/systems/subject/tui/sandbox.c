@@ -1,6 +1,11 @@
 /* The glyphs of events, the menu of faults, their undoing, and `:exec`. */
 #include "systems/subject/tui/sandbox.h"
 
+#include <errno.h>
+#include <stdlib.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
@@ -8,8 +13,9 @@
 #include "core/scenario/setting.h"
 #include "core/trace/command.h"
 #include "core/trace/state.h"
+#include "runtime/program/process.h"
+#include "runtime/session/programs.h"
 #include "systems/subject/session/settings.h"
-#include "systems/subject/session/systems.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/events.h"
@@ -84,20 +90,62 @@ bool sandbox_undo(const struct command *fault, struct command *out) {
 
 /* ---- :exec ---- */
 
-static void *start_exec(uint8_t node, const char *command, struct err_info *info) {
-    return exec_job_open(node, command, info);
+/* The job is a struct process, or NULL. */
+static void close_exec(void *job) {
+    struct process *process = job;
+    if (process == NULL)
+        return;
+
+    /* The pid is also the id of its group, and is gone once the process is closed. */
+    const pid_t group = process->pid;
+    process_close(process);
+
+    /* The shell is our orphan now.  Its node cannot end before it is waited for. */
+    while (group != 0 && (waitpid(-group, NULL, 0) > 0 || errno == EINTR))
+        continue;
+    free(process);
 }
 
+/* Starts a shell command in a member, without input. */
+static void *start_exec(uint8_t node, const char *command, struct err_info *info) {
+    struct text line = text_local(PROGRAM_COMMAND_BYTES);
+
+    /* --run names this process, whose member it is. */
+    text_addf(&line, "exec </dev/null >&2 /proc/%ld/exe exec %s --run %ld -- sh -c ",
+              (long)getpid(), node_name(node), (long)getpid());
+
+    /* The outer shell stays in our process group.  What leaves that group loses its pipe with it,
+     * and cannot fill the disk.  The command, which is $0, writes through `cat` to the log.  A
+     * pipeline has the status of its last part, so the command's own goes round the pipe on
+     * descriptor 3, and becomes the argument of `exit`. */
+    text_add_argument(&line,
+                      "exit $({ { sh -c \"$0\" 2>&1 3>&-; echo $? >&3; } | cat >&2; } 3>&1)");
+    text_add_char(&line, ' ');
+    text_add_argument(&line, command);
+
+    struct process *job = line.cut ? NULL : calloc(1, sizeof *job);
+    err_info_describe(info, "the command is too long, or there is not enough memory");
+    if (job != NULL && programs_open(info) == ERR_NONE &&
+        process_start(job, &programs_launcher, line.data, info) == ERR_NONE)
+        return job;
+
+    close_exec(job);
+    return NULL;
+}
+
+/* While the command runs, this also keeps its log from growing without bound. */
 static int poll_exec(void *job) {
-    return exec_job_status(job);
+    struct process *process = job;
+    process_reap(process);
+    if (process->pid == 0)
+        return process_shell_status(process->status);
+
+    process_trim_log(process);
+    return -1;
 }
 
 static void add_exec_path(const void *job, struct text *out) {
-    exec_job_output(job, out);
-}
-
-static void close_exec(void *job) {
-    exec_job_close(job);
+    process_log(job, out);
 }
 
 const struct node_job sandbox_exec_job = {
