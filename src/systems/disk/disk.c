@@ -15,7 +15,6 @@
 
 #ifdef __linux__
 #include <errno.h>
-#include <inttypes.h>
 #include <linux/filter.h>
 #include <stddef.h>
 #include <stdio.h>

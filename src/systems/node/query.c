@@ -56,13 +56,9 @@ struct node_set query_without_role(const struct host *host) {
                   query_with_role(host, ROLE_NAME_UNKNOWN));
 }
 
-bool query_has_many_leaders(const struct host *host) {
-    return header_has_many_primaries(&host->header);
-}
-
 struct node_set query_distinct_leaders(const struct host *host) {
     const struct node_set leaders = query_leaders(host);
-    if (!query_has_many_leaders(host))
+    if (!header_has_many_primaries(&host->header))
         return leaders;
 
     const struct sides sides = leaders_sides(&host->sim.ring.cuts, &host->header.programs.kinds,
@@ -96,7 +92,7 @@ bool query_add_lack_of_leader(const struct host *host, struct text *out) {
         text_add(out, "no node leads");
     else if (set_count(leaders) > 1)
         text_addf(out, "%s claim to lead%s", short_names(leaders).data,
-                  query_has_many_leaders(host) ? ", and do not reach each other" : "");
+                  header_has_many_primaries(&host->header) ? ", and do not reach each other" : "");
     return set_count(leaders) != 1;
 }
 

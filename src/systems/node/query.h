@@ -26,9 +26,6 @@ struct node_set query_leaders(const struct host *host);
 /* Returns the running members that are starting, or whose role is unknown. */
 struct node_set query_without_role(const struct host *host);
 
-/* Is the system meant to have many primaries at once? */
-bool query_has_many_leaders(const struct host *host);
-
 /* Returns the running nodes that lead.  Of many primaries, one stands for those that it reaches. */
 struct node_set query_distinct_leaders(const struct host *host);
 

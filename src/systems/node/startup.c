@@ -50,7 +50,7 @@ bool startup_take_line(struct startup *self, uint8_t id, const char *line) {
 
 void startup_follow_leader(struct startup *self) {
     const struct node_set leaders = query_leaders(self->host);
-    if (query_has_many_leaders(self->host)) {
+    if (header_has_many_primaries(&self->host->header)) {
         /* Primaries that join the first one do not end its time. */
         const uint8_t first = self->first_leader.node;
         first_leader_see(&self->first_leader, set_has(leaders, first) ? first : set_first(leaders),

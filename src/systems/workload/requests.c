@@ -2,7 +2,6 @@
 #include "systems/workload/requests.h"
 
 #ifdef __linux__
-#include <fcntl.h>
 #include <inttypes.h>
 #include <signal.h>
 #include <sys/mman.h>

@@ -36,7 +36,7 @@ void workload_init(struct workload *self, struct members *members, const struct 
     self->network = network;
     self->clients.sink = sink;
     self->clients.stores_nothing = self->setup->stores_nothing;
-    self->clients.has_many_leaders = query_has_many_leaders(self->host);
+    self->clients.has_many_leaders = header_has_many_primaries(&self->host->header);
 }
 
 void workload_close(struct workload *self) {
@@ -268,7 +268,7 @@ static struct node_set readers(const struct workload *self) {
 
     /* One of many primaries that has lost that role may refuse to be read. */
     const struct node_set able = set_and(near, header_client_nodes(&self->host->header));
-    if (query_has_many_leaders(self->host))
+    if (header_has_many_primaries(&self->host->header))
         return set_and(able, query_leaders(self->host));
 
     /* With these roles, the server beside a client may have nothing to read from. */

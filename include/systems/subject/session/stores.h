@@ -20,7 +20,7 @@ enum err stores_check_options(struct settings *settings, struct err_info *info);
 /* Checks only --works, --begins and --ends, which one's own system can have, too. */
 enum err stores_check_patterns(struct system_setup *setup, struct err_info *info);
 
-/* Finds the file that --store names.  For `none`, its head is empty.  ERR_USAGE. */
+/* Finds the file that --store names.  ERR_USAGE. */
 enum err stores_find(const char *command, struct system_file *out, struct err_info *info);
 
 /* Decides how many copies and nodes of the store there are, and makes settings->nodes their sum.

@@ -32,13 +32,13 @@ void sandbox_rephrase(struct report_phrases *phrases) {
     phrases->node_part = "the manager or server";
 }
 
-void sandbox_add_settings(struct document *document, const struct run_record *record,
-                          const char *purpose) {
+void sandbox_add_settings(struct document *document, const struct run_record *record) {
     const struct trace_header *header = &record->header;
     const struct system_setup *setup = system_setup(header);
     if (setup->system[0] != '\0')
         document_add(document, BLOCK_ROW, "system\t%s\t%s, and its version.", setup->system,
-                     purpose);
+                     programs_are_service(&header->programs) ? "The store"
+                                                             : "The software under test");
     if (setup->driver[0] != '\0')
         document_add(document, BLOCK_ROW,
                      "driver\t%s\tWhat the test bench's own clients wrote with.", setup->driver);
@@ -105,9 +105,11 @@ static void write_client(const struct system_setup *setup, struct writer *out) {
     writer_end(out);
 }
 
-void sandbox_write_setup(const struct trace_header *header, struct writer *out) {
-    writer_put(out, "system", system_setup(header)->system);
-    writer_put(out, "timeouts", system_setup(header)->timeouts);
-    if (system_setup(header)->has_clients)
-        write_client(system_setup(header), out);
+void sandbox_write_setup(const struct ended_run *run, struct writer *out) {
+    const struct system_setup *setup = system_setup(run->header);
+    writer_put(out, "system", setup->system);
+    writer_put(out, "timeouts", setup->timeouts);
+    if (setup->has_clients)
+        write_client(setup, out);
+    configuration_write(run, out);
 }

@@ -171,10 +171,6 @@ static void add_notes(struct document *document, const struct summary *summary,
     document_add(document, BLOCK_REMARK, "%s", precision(system_setup(header)));
 }
 
-static void add_settings(struct document *document, const struct run_record *record) {
-    sandbox_add_settings(document, record, "The store");
-}
-
 /* ---- the timeline ---- */
 
 static void set_lane(struct run_record *record, int lane, int64_t from_us, enum lane_state state) {
@@ -236,25 +232,10 @@ static bool record_event(struct run_record *record, const struct event *event) {
 
 /* ---- the result ---- */
 
-static const struct work *work_of(const struct ended_run *run) {
-    const struct system_state *state = run->own_state;
-    return &state->work;
-}
-
-static const struct tokens *tokens_of(const struct ended_run *run) {
-    const struct system_state *state = run->own_state;
-    return &state->tokens;
-}
-
-static struct jobs jobs_of(const struct ended_run *run) {
-    const struct system_state *state = run->own_state;
-    return jobs_at(&state->jobs, run->end_us);
-}
-
 void service_report_describe_work(const struct ended_run *run, struct text *remarks) {
-    const struct work *work = work_of(run);
-
-    const struct jobs jobs = jobs_of(run);
+    const struct system_state *state = run->own_state;
+    const struct work *work = &state->work;
+    const struct jobs jobs = jobs_at(&state->jobs, run->end_us);
     jobs_describe(&jobs, remarks);
     if (work->groups.has_job)
         jobs_describe_measure(&jobs, remarks);
@@ -265,7 +246,8 @@ void service_report_describe_work(const struct ended_run *run, struct text *rema
 /* Tells of the worst overlap, however short it was, and what was judged. */
 static void describe_result(const struct ended_run *run, struct text *remarks,
                             struct text *details) {
-    const struct work *work = work_of(run);
+    const struct system_state *state = run->own_state;
+    const struct work *work = &state->work;
     const struct work_overlap worst = work_cost(work, run->end_us).worst;
     (void)details;
 
@@ -284,8 +266,8 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
     if (work_needs_fencing(work, &worst))
         text_add(remarks, WORK_FENCING_ADVICE "\n");
 
-    tokens_describe_late(tokens_of(run), work, remarks);
-    text_add(remarks, tokens_of(run)->late.number > 0 ? ".\n" : "");
+    tokens_describe_late(&state->tokens, work, remarks);
+    text_add(remarks, state->tokens.late.number > 0 ? ".\n" : "");
     service_report_describe_work(run, remarks);
 }
 
@@ -327,7 +309,8 @@ static void write_locks(const struct work *work, int64_t end_us, struct writer *
 }
 
 void service_report_write_work(const struct ended_run *run, struct writer *out) {
-    const struct work *work = work_of(run);
+    const struct system_state *state = run->own_state;
+    const struct work *work = &state->work;
     const struct work_overlap worst = work_cost(work, run->end_us).worst;
     writer_begin(out, "work", '{');
     writer_put(out, "measured", work->is_belief ? "belief" : "work");
@@ -336,8 +319,8 @@ void service_report_write_work(const struct ended_run *run, struct writer *out) 
     else
         write_locks(work, run->end_us, out);
 
-    write_clash("wrong_token", &tokens_of(run)->wrong, work, out);
-    write_clash("late_token", &tokens_of(run)->late, work, out);
+    write_clash("wrong_token", &state->tokens.wrong, work, out);
+    write_clash("late_token", &state->tokens.late, work, out);
     writer_put(out, "overlaps", (int64_t)work->overlap_count);
     if (worst.number > 0) {
         struct text words = text_local(400);
@@ -354,15 +337,14 @@ void service_report_write_work(const struct ended_run *run, struct writer *out) 
 }
 
 static void write_result(const struct ended_run *run, struct writer *out) {
-    sandbox_write_setup(run->header, out);
-    configuration_write(run, out);
+    sandbox_write_setup(run, out);
     service_report_write_work(run, out);
 }
 
 const struct subject_report service_report = {
     .rephrase = rephrase,
     .add_notes = add_notes,
-    .add_settings = add_settings,
+    .add_settings = sandbox_add_settings,
     .describe_setup = configuration_describe,
     .caption = sandbox_caption,
     .lanes[LANE_WORKS] = { "leader", "█", "works", BAR_FULL },

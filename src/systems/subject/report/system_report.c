@@ -240,10 +240,6 @@ static void add_notes(struct document *document, const struct summary *summary,
                          : "");
 }
 
-static void add_settings(struct document *document, const struct run_record *record) {
-    sandbox_add_settings(document, record, "The software under test");
-}
-
 /* ---- the timeline ---- */
 
 static int count_clients(const struct trace_header *header) {
@@ -270,11 +266,6 @@ static bool record_event(struct run_record *record, const struct event *event) {
 
 /* ---- the result ---- */
 
-static const struct writes *writes_of(const struct ended_run *run) {
-    const struct system_state *state = run->own_state;
-    return &state->writes;
-}
-
 /* Writes the downtime of each client, and the stale reads.  Without the details it writes the first
  * only with an outside client, and the second only if there were any. */
 static void describe_clients(const struct summary *summary, bool with_details, struct text *out) {
@@ -291,7 +282,8 @@ static void describe_clients(const struct summary *summary, bool with_details, s
 
 static void describe_result(const struct ended_run *run, struct text *remarks,
                             struct text *details) {
-    const struct writes *writes = writes_of(run);
+    const struct system_state *state = run->own_state;
+    const struct writes *writes = &state->writes;
     describe_measuring(run->summary, run->header, remarks);
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
@@ -306,7 +298,6 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
     if (run->summary->counts_writes)
         describe_clients(run->summary, details != NULL, remarks);
 
-    const struct system_state *state = run->own_state;
     if (state->has_work) {
         service_report_describe_work(run, remarks);
         text_add_char(remarks, '\n');
@@ -375,14 +366,13 @@ static const char *remedy(const struct ended_run *run, enum property violated) {
 static void write_result(const struct ended_run *run, struct writer *out) {
     const struct system_state *state = run->own_state;
     app_report_write(&state->app, out);
-    sandbox_write_setup(run->header, out);
-    configuration_write(run, out);
+    sandbox_write_setup(run, out);
     if (state->has_work)
         service_report_write_work(run, out);
     if (!system_setup(run->header)->has_clients)
         return;
 
-    const struct writes *writes = writes_of(run);
+    const struct writes *writes = &state->writes;
     const struct write_cost cost = writes_cost(writes, 0, run->end_us);
     writer_begin(out, "writes", '{');
     writer_put(out, "acknowledged", writes->acknowledged);
@@ -398,7 +388,7 @@ static void write_result(const struct ended_run *run, struct writer *out) {
 const struct subject_report system_report = {
     .rephrase = rephrase,
     .add_notes = add_notes,
-    .add_settings = add_settings,
+    .add_settings = sandbox_add_settings,
     .describe_setup = configuration_describe,
     .caption = sandbox_caption,
     .record_event = record_event,

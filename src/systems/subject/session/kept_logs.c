@@ -22,13 +22,6 @@
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/setup.h"
 
-/* Adds the path of the folder for this run's logs.  In the pattern, % stands for the run's name. */
-static void name_logs(struct log_folder logs, const char *run, struct text *out) {
-    text_add(out, logs.path);
-    if (run != NULL)
-        output_trace_name("/%", run, out);
-}
-
 /* Returns the name of the next file in the folder that an earlier run may have left, such as
  * A.log or A.sentinel.log, or NULL.  That run may have had more nodes than this one. */
 static const char *next_log(DIR *folder) {
@@ -47,49 +40,44 @@ static const char *next_log(DIR *folder) {
     return NULL;
 }
 
-static enum err check_folder(struct log_folder logs, const char *run, struct err_info *info) {
-    struct text path = text_local(PATH_MAX);
+static enum err check_folder(struct log_folder logs, const char *path, struct err_info *info) {
     enum err err = ERR_NONE;
-
-    name_logs(logs, run, &path);
-    DIR *folder = opendir(path.data);
+    DIR *folder = opendir(path);
     if (folder == NULL)
         return errno == ENOENT ? ERR_NONE
-                               : output_refuse(path.data, errno == ENOTDIR ? ERR_USAGE : ERR_WRITE,
+                               : output_refuse(path, errno == ENOTDIR ? ERR_USAGE : ERR_WRITE,
                                                strerror(errno), info);
 
     const char *log = logs.force ? NULL : next_log(folder);
     if (log != NULL)
         err = err_describe(info, ERR_USAGE,
-                           "%.200s has %.60s already; name another folder, or add --force",
-                           path.data, log);
+                           "%.200s has %.60s already; name another folder, or add --force", path,
+                           log);
 
     closedir(folder);
     return err;
 }
 
-static enum err open_folder(struct log_folder logs, const char *run, struct trace_header *header,
+static enum err open_folder(struct log_folder logs, const char *path, struct trace_header *header,
                             struct err_info *info) {
-    struct text path = text_local(PATH_MAX);
     char whole[PATH_MAX];
     enum err err = ERR_NONE;
-    name_logs(logs, run, &path);
 
     /* First the folder that is named, then the run's subfolder; without `run` they are the same. */
     const bool made = (mkdir(logs.path, 0777) == 0 || errno == EEXIST) &&
-                      (mkdir(path.data, 0777) == 0 || errno == EEXIST);
-    DIR *folder = made && realpath(path.data, whole) != NULL ? opendir(whole) : NULL;
+                      (mkdir(path, 0777) == 0 || errno == EEXIST);
+    DIR *folder = made && realpath(path, whole) != NULL ? opendir(whole) : NULL;
     if (folder == NULL)
-        return output_refuse(path.data, ERR_WRITE, strerror(errno), info);
+        return output_refuse(path, ERR_WRITE, strerror(errno), info);
     if (strlen(whole) >= sizeof system_setup(header)->log_folder)
-        err = output_refuse(path.data, ERR_WRITE, strerror(ENAMETOOLONG), info);
+        err = output_refuse(path, ERR_WRITE, strerror(ENAMETOOLONG), info);
 
     while (err == ERR_NONE) {
         const char *log = next_log(folder);
         if (log == NULL)
             break;
         if (unlinkat(dirfd(folder), log, 0) != 0)
-            err = err_describe(info, ERR_WRITE, "cannot replace %.200s/%.60s: %s", path.data, log,
+            err = err_describe(info, ERR_WRITE, "cannot replace %.200s/%.60s: %s", path, log,
                                strerror(errno));
     }
 
@@ -100,6 +88,11 @@ static enum err open_folder(struct log_folder logs, const char *run, struct trac
 
 enum err kept_logs_open(struct log_folder logs, const char *run, struct trace_header *header,
                         struct err_info *info) {
-    const enum err err = check_folder(logs, run, info);
-    return err != ERR_NONE ? err : open_folder(logs, run, header, info);
+    struct text path = text_local(PATH_MAX);
+    text_add(&path, logs.path);
+    if (run != NULL)
+        output_trace_name("/%", run, &path);
+
+    const enum err err = check_folder(logs, path.data, info);
+    return err != ERR_NONE ? err : open_folder(logs, path.data, header, info);
 }

@@ -51,7 +51,6 @@ static const struct builtin *find_builtin(const char *word) {
 enum err stores_find(const char *command, struct system_file *out, struct err_info *info) {
     struct text word = text_local(64);
     text_add_n(&word, command, strcspn(command, " "));
-    *out = (struct system_file){ .head = "", .command = command, .options = "" };
 
     if (find_builtin(word.data) != NULL) {
         system_file_take(find_builtin(word.data), command, out);
@@ -191,20 +190,12 @@ enum err stores_add_nodes(const struct system_file *file, struct settings *setti
     return ERR_NONE;
 }
 
-/* ---- running it ---- */
+/* ---- for `list` ---- */
 
 void stores_describe(const char *name, struct text *version, struct text *install,
                      struct text *variables) {
-    struct programs programs = { 0 };
-    text_copy(programs_setup(&programs)->system, NAME_BYTES, "not installed");
     struct system_file file;
-    struct err_info info;
-
-    /* A failure leaves "not installed" in place. */
     system_file_take(find_builtin(name), name, &file);
-    if (system_file_load(&file, &programs, &info) == ERR_NONE)
-        (void)system_file_version(&file, &programs, &info);
-    text_add(version, programs_setup(&programs)->system);
-    text_add(install, system_file_value(&file, "install").data);
+    system_file_describe(&file, version, install);
     system_access_add_names(&file, variables);
 }

@@ -484,6 +484,16 @@ enum err system_file_version(const struct system_file *file, struct programs *pr
                         install.data[0] != '\0' ? "; to install it: " : "", install.data);
 }
 
+void system_file_describe(struct system_file *file, struct text *version, struct text *install) {
+    struct programs programs = { 0 };
+    struct err_info info;
+    const bool is_installed = system_file_load(file, &programs, &info) == ERR_NONE &&
+                              system_file_version(file, &programs, &info) == ERR_NONE;
+
+    text_add(version, is_installed ? programs_setup(&programs)->system : "not installed");
+    text_add(install, system_file_value(file, "install").data);
+}
+
 enum err system_file_default(const struct system_file *file, enum setting setting,
                              bool has_default_timeouts, struct settings *out,
                              struct err_info *info) {

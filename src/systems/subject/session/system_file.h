@@ -70,3 +70,5 @@ enum err system_file_text(const struct builtin *builtin, const char *verb, const
  */
 enum err system_file_version(const struct system_file *file, struct programs *programs,
                              struct err_info *info);
+/* Loads the file.  Adds its version, or "not installed", and the command that installs it. */
+void system_file_describe(struct system_file *file, struct text *version, struct text *install);

@@ -6,7 +6,6 @@
 #include "systems/subject/session/systems.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/error.h"
@@ -25,6 +24,7 @@
 #include "runtime/threads/cluster.h"
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
+#include "systems/adapters.h"
 #include "systems/node/member.h"
 #include "systems/node/probe.h"
 #include "systems/node/scoped_options.h"
@@ -55,17 +55,9 @@ bool systems_meant(const struct programs *programs) {
 }
 
 void systems_describe(const char *name, struct text *version, struct text *install) {
-    struct programs programs = { 0 };
-    text_copy(programs_setup(&programs)->system, NAME_BYTES, "not installed");
     struct system_file file;
-    struct err_info info;
-
-    /* `name` is built in, so its file is found.  A failure leaves "not installed" in place. */
-    (void)system_file_find(name, &file);
-    if (system_file_load(&file, &programs, &info) == ERR_NONE)
-        (void)system_file_version(&file, &programs, &info);
-    text_add(version, programs_setup(&programs)->system);
-    text_add(install, system_file_value(&file, "install").data);
+    system_file_take(system_find(name), name, &file);
+    system_file_describe(&file, version, install);
 }
 
 enum err systems_subclass(const struct builtin *system, const char **out, struct err_info *info) {
