@@ -35,7 +35,7 @@ struct reader;
 struct text;
 struct unresolved;
 
-/* Read and write what follows the nodes of a command of SHAPE_FILTER. */
+/* Read and write what follows the nodes of `block` and `unblock`. */
 bool packet_filter_read(struct reader *in, struct command *out, struct unresolved *open);
 void packet_filter_print(const struct command *command, const struct unresolved *open,
                          struct text *out);

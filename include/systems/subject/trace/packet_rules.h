@@ -1,4 +1,4 @@
-/* The rules that `block` has put in force.  Unlike a cut (trace/cuts.h), a rule
+/* The rules that `block` has put in force.  Unlike a cut (core/trace/cuts.h), a rule
  * leaves it open whether two nodes can still work together. */
 #pragma once
 

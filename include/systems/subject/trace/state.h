@@ -64,7 +64,7 @@ struct outage state_write_outage(const struct state *state, int64_t from_us, int
 /* Who leads the system's nodes.  In a service these are not the leaders of the run. */
 const struct availability *state_system_leaders(const struct state *state);
 
-/* The nodes of a service's store; none for a real system. */
+/* The nodes of a service's store. */
 static inline struct node_set state_store(const struct state *state) {
     return state->voters.with[STANDING_STORE];
 }

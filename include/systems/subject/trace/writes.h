@@ -10,7 +10,7 @@
 #include "core/trace/kinds.h"
 #include "core/trace/leaders.h"
 
-struct stretch_listener; /* see trace/summary_source.h */
+struct stretch_listener; /* see core/trace/summary_source.h */
 
 #define WRITE_EVERY_US (100 * US_PER_MS) /* how often a client writes at most */
 #define WRITES_GAP_US (500 * US_PER_MS)  /* a shorter time between two writes is not a pause */
@@ -79,7 +79,7 @@ struct writes {
     bool has_many_leaders;
     bool stores_nothing;  /* so no write is lost, nor known to be kept */
     bool has_outside;     /* there is an outside client, so the pauses in a cost are its own */
-    int64_t ready_us;     /* costs count from then; 0 for other nodes; TIME_NEVER: still starting */
+    int64_t ready_us;     /* costs count from then; TIME_NEVER: still starting */
     int64_t last_us;      /* the last acknowledgement */
     int64_t checked_us;   /* all that was acknowledged until then was read back, or TIME_PAST */
     int64_t asked_us;     /* the last `read` command, or TIME_NEVER */
@@ -106,7 +106,7 @@ struct writes {
     struct write_span client_span[CLIENT_SPANS_MAX]; /* `node` is the client */
 };
 
-/* Has the cluster started?  Always true for a subject that needs no time to start. */
+/* Has the cluster started? */
 static inline bool writes_ready(const struct writes *self) {
     return self->ready_us != TIME_NEVER;
 }

@@ -1,4 +1,4 @@
-/* The rows of the properties that judge_writes.c and judge_app.c check. */
+/* The rows of the properties that the judges of this folder check. */
 #include "systems/subject/judge/properties.h"
 
 #include "core/trace/property.h"

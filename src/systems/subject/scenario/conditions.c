@@ -387,8 +387,7 @@ const char *system_condition_unsuitable(const struct condition *condition,
     if ((judge == &stale_reads_judge || needs_limit) && setup->has_clients) {
         if (!setup->has_lookups)
             return "these clients only write; to read, they need the verb `lookup` and --set "
-                   "lookup="
-                   "yes";
+                   "lookup=yes";
         if (needs_limit && setup->max_stale_us == 0)
             return "this property is checked only with `max-stale`";
         return NULL;

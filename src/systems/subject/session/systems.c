@@ -229,10 +229,9 @@ static enum err choose_clients(const struct system_file *file, struct settings *
             info, ERR_USAGE, "`%s yes` needs a client: give --client COMMAND",
             setting_word(setup->has_lookups ? SETTING_LOOKUP : SETTING_OUTSIDE_CLIENT));
     if (setup->max_stale_us > 0 && !setup->has_lookups)
-        return err_describe(
-            info, ERR_USAGE,
-            "`max-stale` needs clients that read: the verb `lookup`, and --set lookup="
-            "yes (ringleader help systems)");
+        return err_describe(info, ERR_USAGE,
+                            "`max-stale` needs clients that read: the verb `lookup`, and --set "
+                            "lookup=yes (ringleader help systems)");
 
     return ERR_NONE;
 }
