@@ -32,7 +32,6 @@
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/report/configuration_report.h"
-#include "systems/subject/trace/work_stretches.h"
 #include "systems/subject/trace/work_summary.h"
 
 #define LANE_WORKS LANE_LEADER
@@ -44,7 +43,7 @@
 
 static void describe_service(const struct trace_header *header, struct text *out) {
     const struct node_set store = header_store(header);
-    const struct node_set copies = set_minus(set_all(header->elect.nodes), store);
+    const struct node_set copies = header_copies(header);
     text_addf(out, "This test ran %d cop%s of the service %s (%s) on one machine, in real time.",
               set_count(copies), set_count(copies) == 1 ? "y" : "ies", header->programs.command,
               short_names(copies).data);
@@ -172,10 +171,6 @@ static void add_notes(struct document *document, const struct summary *summary,
     document_add(document, BLOCK_REMARK, "%s", precision(system_setup(header)));
 }
 
-static void add_settings(struct document *document, const struct run_record *record) {
-    sandbox_add_settings(document, record, "The store");
-}
-
 /* ---- the timeline ---- */
 
 static void set_lane(struct run_record *record, int lane, int64_t from_us, enum lane_state state) {
@@ -201,20 +196,28 @@ static bool shows_work(const struct timeline *timeline, uint8_t node) {
     return count > 0 && stretch[count - 1].state == LANE_WORKS;
 }
 
+/* Returns when the stretch of a copy ended that has just ceased to work. */
+static int64_t worked_until_us(const struct work *work, uint8_t node) {
+    int64_t until_us = work->copy[node].worked_us;
+    for (uint8_t lock = 0; lock < work->lock_count && work->is_belief; lock++)
+        until_us = time_max(until_us, work->lock[lock].clock_us);
+    return until_us;
+}
+
 /* A copy's work is known only in hindsight, so its lane is set back to its first and last line. */
 static void update_lanes(struct run_record *record, int64_t now_us) {
     const struct work *work = &system_state(&record->state)->work;
-    const struct node_set working = work_stretches_open(work, now_us);
+    const struct node_set working = work_all_workers(work, now_us - WORK_LAG_US);
     for (uint8_t node = 0; node < record->header.elect.nodes; node++) {
         const bool has_worked = shows_work(&record->timeline, node);
         if (set_has(working, node) && !has_worked)
-            set_lane(record, node, work_stretches_from_us(work, node, now_us), LANE_WORKS);
+            set_lane(record, node, work_since_us(work, node, now_us), LANE_WORKS);
         if (set_has(working, node))
             continue;
 
         /* A single line gets a microsecond, so that it is seen. */
         if (has_worked)
-            set_lane(record, node, work_stretches_until_us(work, node) + 1, LANE_STANDBY);
+            set_lane(record, node, worked_until_us(work, node) + 1, LANE_STANDBY);
         set_lane(record, node, now_us, state_without_work(record, node, now_us));
     }
 }
@@ -229,25 +232,10 @@ static bool record_event(struct run_record *record, const struct event *event) {
 
 /* ---- the result ---- */
 
-static const struct work *work_of(const struct ended_run *run) {
-    const struct system_state *state = run->own_state;
-    return &state->work;
-}
-
-static const struct tokens *tokens_of(const struct ended_run *run) {
-    const struct system_state *state = run->own_state;
-    return &state->tokens;
-}
-
-static struct jobs jobs_of(const struct ended_run *run) {
-    const struct system_state *state = run->own_state;
-    return jobs_at(&state->jobs, run->end_us);
-}
-
 void service_report_describe_work(const struct ended_run *run, struct text *remarks) {
-    const struct work *work = work_of(run);
-
-    const struct jobs jobs = jobs_of(run);
+    const struct system_state *state = run->own_state;
+    const struct work *work = &state->work;
+    const struct jobs jobs = jobs_at(&state->jobs, run->end_us);
     jobs_describe(&jobs, remarks);
     if (work->groups.has_job)
         jobs_describe_measure(&jobs, remarks);
@@ -258,7 +246,8 @@ void service_report_describe_work(const struct ended_run *run, struct text *rema
 /* Tells of the worst overlap, however short it was, and what was judged. */
 static void describe_result(const struct ended_run *run, struct text *remarks,
                             struct text *details) {
-    const struct work *work = work_of(run);
+    const struct system_state *state = run->own_state;
+    const struct work *work = &state->work;
     const struct work_overlap worst = work_cost(work, run->end_us).worst;
     (void)details;
 
@@ -277,8 +266,8 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
     if (work_needs_fencing(work, &worst))
         text_add(remarks, WORK_FENCING_ADVICE "\n");
 
-    tokens_describe_late(tokens_of(run), work, remarks);
-    text_add(remarks, tokens_of(run)->late.number > 0 ? ".\n" : "");
+    tokens_describe_late(&state->tokens, work, remarks);
+    text_add(remarks, state->tokens.late.number > 0 ? ".\n" : "");
     service_report_describe_work(run, remarks);
 }
 
@@ -320,7 +309,8 @@ static void write_locks(const struct work *work, int64_t end_us, struct writer *
 }
 
 void service_report_write_work(const struct ended_run *run, struct writer *out) {
-    const struct work *work = work_of(run);
+    const struct system_state *state = run->own_state;
+    const struct work *work = &state->work;
     const struct work_overlap worst = work_cost(work, run->end_us).worst;
     writer_begin(out, "work", '{');
     writer_put(out, "measured", work->is_belief ? "belief" : "work");
@@ -329,8 +319,8 @@ void service_report_write_work(const struct ended_run *run, struct writer *out) 
     else
         write_locks(work, run->end_us, out);
 
-    write_clash("wrong_token", &tokens_of(run)->wrong, work, out);
-    write_clash("late_token", &tokens_of(run)->late, work, out);
+    write_clash("wrong_token", &state->tokens.wrong, work, out);
+    write_clash("late_token", &state->tokens.late, work, out);
     writer_put(out, "overlaps", (int64_t)work->overlap_count);
     if (worst.number > 0) {
         struct text words = text_local(400);
@@ -347,15 +337,14 @@ void service_report_write_work(const struct ended_run *run, struct writer *out) 
 }
 
 static void write_result(const struct ended_run *run, struct writer *out) {
-    sandbox_write_setup(run->header, out);
-    configuration_write(run, out);
+    sandbox_write_setup(run, out);
     service_report_write_work(run, out);
 }
 
 const struct subject_report service_report = {
     .rephrase = rephrase,
     .add_notes = add_notes,
-    .add_settings = add_settings,
+    .add_settings = sandbox_add_settings,
     .describe_setup = configuration_describe,
     .caption = sandbox_caption,
     .lanes[LANE_WORKS] = { "leader", "█", "works", BAR_FULL },
