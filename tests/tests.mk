@@ -103,7 +103,7 @@ $(FUZZERS:%=%.search): %.search: %
 	    $<.found tests/stress/fuzz/corpus/$(notdir $<) > $<.log 2>&1 || { tail -n 40 $<.log; exit 1; }
 
 # ---- tools for people, each in its own folder -----------------------------------
-.PHONY: bench pictures mutate systems measure libraries claims outages
+.PHONY: bench pictures mutate systems claims outages
 outages: all ## holds `explain` against random faults on real systems; ARGS='--systems etcd redis'
 	@RINGLEADER='$(PROGRAM)' tests/oracles/logs/truth.py --record build/outages $(ARGS)
 claims: all ## no false sentence in thousands of random runs; ARGS='--only story built-in:7'
@@ -112,9 +112,7 @@ bench: $(call programs,$(call found,tools/bench/*.c)) ## measure speed; ARGS=ear
 pictures: ## those of README.md
 mutate: ## does any test notice a changed rule; ARGS=quick for a sample
 systems: ## every real system and store that is installed is tried once; ARGS='NAME...'
-measure: ## surveys each installed real system, for the manual's tables; ARGS='NAME... -- OPTION...'
-libraries: ## how six lock libraries bear each fault: the manual's table; ARGS='NAME...'
-bench pictures mutate systems measure libraries: all
+bench pictures mutate systems: all
 	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' tests/tools/$@/run $(ARGS)
 
 # ---- style --------------------------------------------------------------------

@@ -1,47 +1,39 @@
-# For bash, at the top of the repository: services on real lock libraries, for `make systems` and
-# `make libraries`.  What has to be built goes into $BUILD/services.
+# For bash, at the top of the repository: services on real lock libraries, for `make systems`.
+# What has to be built goes into $BUILD/services.
 #
-# `prepare_service NAME` sets the array `service` to its command, and `library` to the name and
-# version of its library.  It returns MISSING if that is not installed, and 1 if a build fails.
+# `prepare_service NAME` sets the array `service` to its command.  It returns MISSING if its
+# library is not installed, and 1 if a build fails.
 MISSING=77
 built=$(realpath -m "$BUILD/services")
 
 # python_service PACKAGE FILE [ARGUMENT...].  The interpreter is $python, or else Debian's.
 python_service() {
-    local version interpreter=${python:-/usr/bin/python3}
-    version=$("$interpreter" -c "import importlib.metadata as m; print(m.version('$1'))" 2> /dev/null) ||
+    local interpreter=${python:-/usr/bin/python3}
+    "$interpreter" -c "import importlib.metadata as m; m.version('$1')" 2> /dev/null ||
         return $MISSING
-    library="$1 $version" service=("$interpreter" "${@:2}")
+    service=("$interpreter" "${@:2}")
 }
 
 go_service() {
-    local version
-    version=$(grep -soP '^\s*Version\s*= "\K[^"]+' /usr/share/gocode/src/go.etcd.io/etcd/version/version.go) &&
-        command -v go > /dev/null || return $MISSING
-    library="etcd clientv3 $version" service=("$built/etcd-election")
+    [ -d /usr/share/gocode/src/go.etcd.io/etcd ] && command -v go > /dev/null || return $MISSING
+    service=("$built/etcd-election")
     GO111MODULE=off GOPATH=/usr/share/gocode go build -o "$built/etcd-election" assets/services/etcd-election.go
 }
 
 java_service() {
-    local jar jars
-    jar=$(compgen -G '/usr/share/java/curator-recipes-*.jar') && command -v javac > /dev/null || return $MISSING
+    local jars
+    [ -e /usr/share/java/curator-recipes.jar ] && command -v javac > /dev/null || return $MISSING
     jars=$built$(printf ':/usr/share/java/%s.jar' curator-{recipes,framework,client} zookeeper guava slf4j-nop)
-    jar=${jar##*-}
-    library="Curator ${jar%.jar}" service=(java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$jars" CuratorLatch)
+    service=(java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$jars" CuratorLatch)
     javac -cp "$jars" -d "$built" assets/services/CuratorLatch.java
-}
-
-npm_version() {
-    node -p "JSON.parse(fs.readFileSync('$built/node_modules/$1/package.json')).version"
 }
 
 node_service() { # FILE PACKAGE@VERSION...
     command -v npm > /dev/null || return $MISSING
     local package
-    library= service=(node "$built/$1")
+    service=(node "$built/$1")
     for package in "${@:2}"; do
         [ -d "$built/node_modules/${package%@*}" ] || npm install --loglevel=error --prefix "$built" "$package" || return 1
-        library+="${library:+, }${package%@*} $(npm_version "${package%@*}")"
     done
     cp "assets/services/$1" "$built"
 }
@@ -51,7 +43,7 @@ prepare_service() {
     mkdir -p "$built"
     case $1 in
     worker | worker-mended | cron-set-nx) python_service redis "$examples/$1.py" ;;
-    redis-py) python_service redis $examples/redis-py-lock.py && library=redis-py${library#redis} ;;
+    redis-py) python_service redis $examples/redis-py-lock.py ;;
     kazoo) python_service kazoo $examples/kazoo-election.py ;;
     psycopg2) python_service psycopg2 $examples/psycopg2-advisory-lock.py ;;
     kubernetes) python_service kubernetes $examples/kubernetes-election.py ;;
