@@ -17,7 +17,7 @@
 
 enum files { FILES_NONE, FILES_PLAIN, FILES_ADAPTER };
 
-/* Does the head of this file say that it is no node program (assets/manual/systems.md)? */
+/* Does the head of this file say that it is no node program (assets/manual/embedded.md)? */
 static bool is_adapter(const char *path) {
     char head[2048] = "\n";
     size_t length;

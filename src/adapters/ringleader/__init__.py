@@ -1,7 +1,7 @@
 """Starts, watches and uses the real systems that ringleader tests.
 
 Each system is a subclass of `System`. ringleader runs one process for each of its verbs, such as
-`start`, `state` and `write`, inside the sandbox of a node. `ringleader help systems` has the
+`start`, `state` and `write`, inside the sandbox of a node. `ringleader help embedded` has the
 contract, and `ringleader new mine.py -- redis` writes a subclass to begin with.
 """
 

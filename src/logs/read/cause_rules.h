@@ -5,7 +5,7 @@
  *         line    slow fdatasync...took={long}
  *         advice  Give the log a disk of its own.
  *
- * assets/manual/logs.md describes the language. */
+ * assets/manual/log-rules.md describes the language. */
 #pragma once
 
 #include <stdbool.h>

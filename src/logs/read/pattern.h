@@ -1,5 +1,5 @@
 /* The pattern of a rule: plain text with {fields}, {one|another}, `...` for anything, and a final
- * `$`.  assets/manual/logs.md describes it. */
+ * `$`.  assets/manual/log-rules.md describes it. */
 #pragma once
 
 #include <stdbool.h>

@@ -1,5 +1,5 @@
 /* Real systems as nodes: a class of src/adapters, the user's file, or any command with --state.
- * assets/manual/systems.md has the contract. */
+ * assets/manual/embedded.md has the contract. */
 #pragma once
 
 #include <stdbool.h>

@@ -149,7 +149,7 @@ static const char *unsuitable(const struct statement *statement, const struct tr
         return "a full disk needs a 64-bit machine";
     if (command_changes_rules(command) && system_command(command)->filter.with_outside &&
         !setup->has_outside_client)
-        return "this run has no outside client (ringleader help systems)";
+        return "this run has no outside client (ringleader help faults)";
     if (command_is_midway(command))
         return DOES_NOT_TALK;
 

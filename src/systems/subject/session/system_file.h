@@ -1,6 +1,6 @@
 /* The file of a real system or of a store: a program, built in or the user's, that is called with a
  * verb.  Its head has lines such as "# system: etcd".  A script begins with them, and a class of
- * the Python package prints them for the verb `describe`.  assets/manual/systems.md has the
+ * the Python package prints them for the verb `describe`.  assets/manual/embedded.md has the
  * contract. */
 #pragma once
 

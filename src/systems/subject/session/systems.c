@@ -243,7 +243,7 @@ static enum err choose_clients(const struct system_file *file, struct settings *
         return err_describe(
             info, ERR_USAGE,
             "`max-stale` needs clients that read: the verb `lookup`, and --set lookup="
-            "yes (ringleader help systems)");
+            "yes (ringleader help embedded)");
 
     return ERR_NONE;
 }
