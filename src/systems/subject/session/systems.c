@@ -231,7 +231,7 @@ static enum err choose_clients(const struct system_file *file, struct settings *
     if (setup->max_stale_us > 0 && !setup->has_lookups)
         return err_describe(info, ERR_USAGE,
                             "`max-stale` needs clients that read: the verb `lookup`, and --set "
-                            "lookup=yes (ringleader help systems)");
+                            "lookup=yes (ringleader help embedded)");
 
     return ERR_NONE;
 }
