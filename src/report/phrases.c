@@ -1,4 +1,4 @@
-/* The usual phrases, which follow from the traits of a subject.  assets/manual/results.md has the
+/* The usual phrases, which follow from the traits of a subject.  core/trace/summary.h has the
  * exact rules behind the definitions. */
 #include "report/phrases.h"
 

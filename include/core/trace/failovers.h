@@ -1,4 +1,16 @@
-/* The failovers of a run: each time that leadership has moved from one node to another. */
+/* The failovers of a run: each time that leadership has moved from one node to another.
+ *
+ * A failover ends when another node leads.  It begins at the first of these that there is:
+ *   1. the fault that struck the leader: it was killed, paused, shut down, asked to resign or
+ *      partitioned from the majority, its disk hung, a fault of the subject's own hit it, or
+ *      a node with the role `store` came back empty;
+ *   2. the cut of the link between the old leader and the new one;
+ *   3. the cut of another of the old leader's links, if no other fault has come since;
+ *   4. the old leader's loss of leadership.
+ * A leader that is elected again, with no other in between, has had no failover.  Nor is it one if
+ * a second leader appears without any of the four: it would have no beginning.  Nor does a node
+ * that is itself partitioned from the majority take over from a leader that leads on unharmed.
+ */
 #pragma once
 
 #include <stdbool.h>

@@ -1,7 +1,28 @@
 /* The four numbers of a run: failover time, downtime, split brain and lost writes.
  *
- * This is the only place to ask for them and their words; assets/manual/results.md defines them.
- * writer_summary() in io/writer.h writes them as JSON.
+ * This is the only place to ask for them and their words.  writer_summary() in io/writer.h writes
+ * them as JSON.  assets/manual/results.md explains them to users, and these are the exact rules.
+ *
+ * The failover time is that of the longest failover, as failovers.h defines it.  Where many lead
+ * there is none.
+ *
+ * Downtime counts from the first election, or from when a real system is ready.
+ * - With clients, it is the time in which no write is acknowledged that lasts, except for gaps of
+ *   up to WRITES_GAP_US.  If there is an outside client, only its writes count.
+ * - For a service, it is the time in which no copy works.
+ * - Otherwise it is the time in which no leader can act (availability.h) and commit
+ *   (state_can_commit()).
+ *
+ * Split brain is the time in which two nodes acted as the leader.
+ * - With clients, both must have acknowledged writes.  A write whose leader the client cannot name
+ *   counts for the node beside the client, but only once a partition separates two that claim to
+ *   lead.  Where many lead, only those count that are partitioned from each other.
+ * - For a real system without clients, it is not measured if two have claimed to lead.
+ * - For a service, two copies must have worked at once.
+ * - Otherwise both must have been able to act and commit.
+ *
+ * Lost writes were acknowledged, and a later read did not find them.  The number is 0 only if the
+ * clients have read back after the last fault.
  */
 #pragma once
 

@@ -1,4 +1,4 @@
-"""The failovers of a run, by the definition in assets/manual/results.md."""
+"""The failovers of a run, by the definition in include/core/trace/failovers.h."""
 from collections import namedtuple
 
 from world import FOR_EVER

@@ -1,4 +1,4 @@
-"""The four numbers by their definitions in assets/manual/results.md, and the words for them.
+"""The four numbers by their definitions in include/core/trace/summary.h, and the words for them.
 
 Where a definition leaves room, a number is a range (least, most)."""
 import functools

@@ -1,6 +1,6 @@
 """What was true at each moment of a trace.
 
-This is a second opinion.  It is written from the manual (traces.md, results.md, nodes.md), and must
+This is a second opinion.  It is written from the definitions in the manual and in headers, and must
 never be made to agree with ringleader by copying from its sources.
 
     world = World("run.jsonl")
