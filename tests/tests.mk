@@ -37,7 +37,7 @@ TESTS_stress := $(call found,stress/fuzz/*.c stress/chaos/*.c stress/chaos/*.txt
 TESTS_systems := $(call found,systems/*.txt)
 TESTS_tools := $(call found,tools/*.txt tools/bench/*.txt)
 TESTS_web := $(call found,web/*.js)
-TESTS_pages := $(wildcard README.md assets/manual/*.md src/*.md tests/README.md tests/oracles/*/README.md)
+TESTS_pages := $(wildcard README.md assets/manual/*.md assets/manual/reference/*.md src/*.md tests/README.md tests/oracles/*/README.md)
 TESTS_lint := $(wildcard .ci/lint/*)
 
 # $(call saying,WORD): the tests that have a comment `WORD: why` in their first lines.
