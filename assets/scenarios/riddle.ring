@@ -48,4 +48,4 @@ say lease is only as reliable as the clock that measures it.
 stop-clock
 
 say You have reached the end of the course. Now build an election yourself.
-say There is an exercise for that: see `ringleader help teaching`.
+say There is an exercise for that: see `ringleader help exercise`.
