@@ -4,7 +4,7 @@
 
 # ---- what may be set on the command line ------------------------------------
 # Kinds of tests, and parts of the paths of those that are wanted.
-KINDS ?= systems tty oracles cli stress unit tools
+KINDS ?= systems tty oracles tools unit stress cli
 ONLY ?=
 # ALL=1: the slow tests run, too, and the others try more seeds, rows and failures.
 export ALL ?=
@@ -74,7 +74,7 @@ $(FUZZERS): HELPERS_LEFT_OUT = $(BUILD)/tests/stress/fuzz/lib_replay.o
 endif
 
 .PHONY: test deep pages lint chaos prove golden fuzz
-AGAIN = @$(MAKE) --no-print-directory test
+AGAIN = +@$(MAKE) --no-print-directory test
 # With exec, for make passes a signal on to no one but its own child.
 test: all $(call programs,$(TESTS)) $(if $(filter web,$(KINDS)),web browser) ## the tests; KINDS='unit tty', ONLY=part-of-path, ALL=1
 	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' exec tests/run $(TESTS)

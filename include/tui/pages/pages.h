@@ -28,7 +28,7 @@
  *         .fill = fill,
  *     };
  *
- * - The keys b c d l m u v are free.  `make unit ONLY=tui` reports a clash.
+ * - The keys b c d l m u v are free.  `make test ONLY=unit/tui` reports a clash.
  * - Every event has kind, t_us (microseconds from 0) and node (from 0, or NODE_NONE).  EVENT_ROLE
  *   and EVENT_VOTE (a vote) have the node's term, or TERM_NONE.  trace/event.h lists the others.
  * - Text: text_temp() formats a string; text_local(bytes) and text_addf() build one in `.data`.
