@@ -43,7 +43,7 @@ static void follow(const struct event *event, unsigned changes) {
 static struct entry *record(int64_t until_us, unsigned changes) {
     static struct trace_source source;
     struct err_info info;
-    enum err err = trace_source_open(&source, "tests/tools/pictures/redis.jsonl", &info);
+    enum err err = trace_source_open(&source, "tests/data/systems/redis.jsonl", &info);
     assert_int_equal(err, ERR_NONE);
 
     struct system_setup *setup = system_setup(&source.header);
