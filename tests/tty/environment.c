@@ -76,8 +76,8 @@ static struct look works(const struct pty_setting *setting, const char *const *a
 }
 
 static void terms(void) {
-    static const char *const known[] = { "vt100",  "linux",          "xterm",
-                                         "screen", "xterm-256color", "tmux-256color" };
+    /* looks() has xterm-256color. */
+    static const char *const known[] = { "vt100", "linux", "xterm", "screen", "tmux-256color" };
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
         char what[60];
         snprintf(what, sizeof what, "TERM=%s", known[i]);

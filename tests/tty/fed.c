@@ -25,7 +25,7 @@ int main(void) {
     ok(write(pipe, trace, first) == (ssize_t)first, "the first part is written");
     pty_start(&pty, &(struct pty_setting){ 0 }, (const char *const[]){ path, NULL });
     ok(pty_shows(&pty, "A leads term 1"), "it is played");
-    pty_take(&pty, 300); /* to its end, and longer */
+    ok(pty_shows(&pty, "A is paused"), "to its end");
     pty_type(&pty, ">");
     ok(pty_shows(&pty, "no later mark has been read yet"), "what comes later is not denied");
     ok(write(pipe, rest, second) == (ssize_t)second, "the second part is written");

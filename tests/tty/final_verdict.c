@@ -1,4 +1,5 @@
 /* Goal: after the dashboard is left, the terminal shows the verdict and the numbers of its run. */
+#include <string.h>
 #include <sys/wait.h>
 #include <stdio.h>
 
@@ -6,9 +7,18 @@
 
 static struct pty pty;
 
+static bool has_at(const char *const *args) {
+    while (*args != NULL && strcmp(*args, "--at") != 0)
+        args++;
+    return *args != NULL;
+}
+
 /* Opens the dashboard with these arguments, waits until it shows `ready`, and quits. */
 static void visit(const char *const *args, const char *ready, int exit_code) {
     pty_start(&pty, &(struct pty_setting){ .rows = 40, .cols = 120 }, args);
+    /* Any key, also that of pty_shows(), would stop it on the way to the moment of --at. */
+    if (has_at(args))
+        ok(pty_wait_for(&pty, 0, "STOPPED"), "it gets to that moment");
     ok(pty_shows(&pty, ready), "the dashboard shows `%s`", ready);
     pty_type(&pty, "q");
     ok(pty_end(&pty) == W_EXITCODE(exit_code, 0), "q ends it with %d", exit_code);

@@ -2,9 +2,7 @@
  * then, and the cluster does not notice.  Method: a small shell with job control
  * of our own, since a session leader cannot be stopped. */
 #include <signal.h>
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -45,19 +43,6 @@ static void stop_and_continue(const char *what, const char *keys) {
     ok(pty_modes_raw(&pty), "%s: keys are read one by one", what);
 }
 
-/* Elections in the trace: roles of an elected node. */
-static int elections(const char *path) {
-    char line[8192];
-    int count = 0;
-    FILE *in = fopen(path, "r");
-    while (in != NULL && fgets(line, sizeof line, in) != NULL) {
-        count += strstr(line, "\"role\":\"candidate\"") != NULL;
-    }
-    if (in != NULL)
-        fclose(in);
-    return count;
-}
-
 int main(void) {
     char path[] = "/tmp/ringleader-tty-XXXXXX";
     const int fd = mkstemp(path);
@@ -83,7 +68,8 @@ int main(void) {
     pty_type(&pty, "q");
     const int status = pty_end(&pty);
     ok(status == 0, "q ends it with 0 (%#x)", (unsigned)status);
-    ok(elections(path) == 1, "all the stops started no election (%d)", elections(path));
+    const int elections = count_lines(path, "\"role\":\"candidate\"");
+    ok(elections == 1, "all the stops started no election (%d)", elections);
     pty_close(&pty);
 
     pty_start(&pty, &(struct pty_setting){ .job = true }, args);

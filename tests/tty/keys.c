@@ -70,15 +70,23 @@ static void a_slow_down_is_still_a_down(const char *sequence) {
     pty_close(&pty);
 }
 
+static bool falls_silent(void) {
+    enum { SILENCE_MS = 2000 };
+    for (int waited_ms = 0; waited_ms < PTY_PATIENCE_MS; waited_ms += SILENCE_MS) {
+        const size_t from = pty.length;
+        pty_take(&pty, SILENCE_MS);
+        if (pty.length == from)
+            return true;
+    }
+    return false;
+}
+
 static void a_still_screen_writes_nothing(void) {
     const char *const args[] = { NULL };
     pty_start(&pty, &(struct pty_setting){ 0 }, args);
     ok(pty_wait_for(&pty, 0, "leads"), "a leader is elected");
     pty_type(&pty, " ");
-    pty_take(&pty, 9000); /* the answer to a key has faded by then */
-    const size_t from = pty.length;
-    pty_take(&pty, 1000);
-    ok(pty.length == from, "paused: not a byte in a second (%zu)", pty.length - from);
+    ok(pty_shows(&pty, "STOPPED") && falls_silent(), "paused: not a byte in two seconds");
     shows(":", "kill", "and a key is answered all the same");
     pty_type(&pty, "\033");
     pty_take(&pty, 100);

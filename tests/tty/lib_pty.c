@@ -198,6 +198,11 @@ void pty_take(struct pty *self, int ms) {
         if (!take_some(self, (int)left))
             return;
     }
+
+    /* On a busy machine the time can be over before we have had a turn. */
+    struct pollfd waiting = { .fd = self->master, .events = POLLIN };
+    while (poll(&waiting, 1, 0) > 0 && take_some(self, 0))
+        continue;
 }
 
 bool pty_has(const struct pty *self, size_t from, const char *text) {
@@ -251,11 +256,9 @@ void pty_resize(struct pty *self, int rows, int cols) {
     (void)ioctl(self->master, TIOCSWINSZ, &size);
 }
 
-/* ---- the end ------------------------------------------------------------------------------ */
-
 bool pty_shows(struct pty *self, const char *text) {
+    const size_t from = self->length;
     for (int waited_ms = 0; waited_ms < PTY_PATIENCE_MS; waited_ms += 100) {
-        const size_t from = self->length;
         pty_type(self, "\f");
         pty_take(self, 100);
         if (pty_has(self, from, text))
@@ -263,6 +266,8 @@ bool pty_shows(struct pty *self, const char *text) {
     }
     return false;
 }
+
+/* ---- the end ------------------------------------------------------------------------------ */
 
 bool pty_is_alive(struct pty *self) {
     siginfo_t info = { 0 };
@@ -359,4 +364,17 @@ bool pty_wait_stopped(struct pty *self) {
 void pty_continue(struct pty *self) {
     if (write(self->to_shell, "c", 1) != 1)
         give_up("the shell went away");
+}
+
+/* ---- traces --------------------------------------------------------------------------------- */
+
+int count_lines(const char *path, const char *text) {
+    char line[8192];
+    int count = 0;
+    FILE *in = fopen(path, "r");
+    while (in != NULL && fgets(line, sizeof line, in) != NULL)
+        count += strstr(line, text) != NULL;
+    if (in != NULL)
+        fclose(in);
+    return count;
 }

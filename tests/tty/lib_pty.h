@@ -18,7 +18,7 @@ enum {
 struct pty {
     int master, slave; /* -1: closed */
     pid_t child;
-    int from_shell, to_shell; /* PTY_JOB: the shell's reports and orders; else -1 */
+    int from_shell, to_shell; /* with setting.job: the shell's reports and orders; else -1 */
     struct termios before;
     size_t length;
     char output[PTY_OUTPUT_BYTES + 1]; /* NUL-terminated; NULs in it are dropped */
@@ -42,7 +42,7 @@ bool pty_wait_ready(struct pty *self);
 void pty_send(struct pty *self, const char *bytes, size_t length);
 void pty_type(struct pty *self, const char *string);
 void pty_resize(struct pty *self, int rows, int cols);
-/* Take what the program writes for so long. */
+/* Take what the program writes for so long, and all that is waiting then. */
 void pty_take(struct pty *self, int ms);
 /* Take it until the text appears behind output[from]; false after PTY_PATIENCE_MS. */
 bool pty_wait_for(struct pty *self, size_t from, const char *text);
@@ -65,6 +65,9 @@ void pty_close(struct pty *self);
 /* With setting.job: until the shell sees its child stopped; let it go on. */
 bool pty_wait_stopped(struct pty *self);
 void pty_continue(struct pty *self);
+
+/* How many lines of a file have this text by now. */
+int count_lines(const char *path, const char *text);
 
 /* TAP. */
 void ok(bool passed, const char *claim, ...) __attribute__((format(printf, 2, 3)));

@@ -1,4 +1,4 @@
-# For tests whose terminal is tmux, with a session `it`.  They go on in a folder of their own.
+# For tests whose terminal is tmux; shows and see look at $session.  They go on in a folder of their own.
 program=$(realpath "${RINGLEADER:-build/ringleader}")
 export LC_ALL=C.UTF-8
 unset TMUX
@@ -7,7 +7,7 @@ export TMPDIR=$folder
 tm() { tmux -L "ringleader-$$" -f /dev/null "$@"; }
 trap 'tm kill-server 2> /dev/null; rm -rf "$folder"' EXIT
 cd "$folder" || exit 2
-number=0 failed=0
+number=0 failed=0 session=it
 
 claim() { # STATUS TEXT
     number=$((number + 1))
@@ -22,9 +22,9 @@ within() { # SECONDS COMMAND...: it succeeds by then
     done
 }
 # shellcheck disable=SC2317 # called by within
-shows() { tm capture-pane -p -t it | grep -qE -- "$1"; }
+shows() { tm capture-pane -p -t "$session" | grep -qE -- "$1"; }
 see() { # PATTERN
-    within 20 shows "$1" || { tm capture-pane -p -t it | sed 's/^/# /'; return 1; }
+    within 20 shows "$1" || { tm capture-pane -p -t "$session" | sed 's/^/# /'; return 1; }
 }
 long=$((1000000 + $$)) # so long sleep the programs of this test, and nobody else's
 export long

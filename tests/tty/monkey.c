@@ -186,7 +186,7 @@ static void one_key(void) {
 }
 
 /* Out of every dialog, back to the present, at a size where its name is shown. */
-static bool is_itself(const char *engine) {
+static bool is_itself(void) {
     pty_resize(&pty, 24, 200);
     for (int i = 0; i < 4; i++) {
         pty_take(&pty, 60);
@@ -229,9 +229,9 @@ static void on_a_terminal(const char *engine, const char *nodes, int keys) {
         for (int i = 0; i < ROUND && pty_is_alive(&pty); i++, pressed++)
             one_key();
         /* It may be far behind, as when ten programs start. */
-        bool itself = is_itself(engine);
+        bool itself = is_itself();
         if (!itself && pty_is_alive(&pty))
-            itself = is_itself(engine);
+            itself = is_itself();
         if (!itself)
             good = ended_well() && start(engine, nodes);
     }

@@ -4,60 +4,39 @@
 # screen that the program saved as text.
 set -u
 cd "$(dirname "$0")/../.." || exit 2
-program=$(realpath "${RINGLEADER:-build/ringleader}")
 polyglot=$PWD/tests/data/speaks-many-languages.py
-export LC_ALL=C.UTF-8
-unset TMUX
-folder=$(mktemp -d)
-tm() { tmux -L "ringleader-$$" -f /dev/null "$@"; }
-trap 'tm kill-server 2> /dev/null; rm -rf "$folder"' EXIT
-cd "$folder" || exit 2
-number=0 failed=0
+. tests/tty/lib_tmux.bash
 
-claim() { # STATUS TEXT
-    number=$((number + 1))
-    if [ "$1" -eq 0 ]; then echo "ok $number - $2"; else echo "not ok $number - $2"; failed=1; fi
-}
 screen() { # without colours that end: that may be told behind a line's last character, or with the next line
-    tm capture-pane -p "$@" -t "$name" | sed -E "s/(\x1b\[[0-9;]*m| )*\$//; s/^(\x1b\[(0|39|49)m)+//"
+    tm capture-pane -p "$@" -t "$session" | sed -E "s/(\x1b\[[0-9;]*m| )*\$//; s/^(\x1b\[(0|39|49)m)+//"
 }
-shows() { # PATTERN: within twenty seconds
-    for _ in $(seq 200); do
-        if screen | grep -qE -- "$1"; then return 0; fi
-        sleep 0.1
-    done
-    screen | sed 's/^/# /'
-    return 1
-}
+# shellcheck disable=SC2317 # called by within
+pane_is() { [ "$(tm display-message -p -t "$session" "$1")" = "$2" ]; }
 still() { # FILE: the screen, once it no longer changes
     until screen -e > "$1" && sleep 0.2 && screen -e | cmp -s - "$1"; do :; done
 }
 
-for name in xterm-256color screen linux vt100 ansi; do
-    tm new-session -d -s "$name" -x 120 -y 40 "TERM=$name '$program' -n 5 --engine sim --seed 3; exec sleep 99"
-    shows 'A leads' && tm send-keys -t "$name" K '?' Escape p Escape t Escape && shows 'B leads' &&
-        tm send-keys -t "$name" ' ' && shows STOPPED
-    claim $? "$name: it is played"
+for session in xterm-256color screen linux vt100 ansi; do
+    tm new-session -d -s "$session" -x 120 -y 40 "TERM=$session '$program' -n 5 --engine sim --seed 3; exec sleep 600"
+    see 'A leads' && tm send-keys -t "$session" K '?' Escape p Escape t Escape && see 'B leads' &&
+        tm send-keys -t "$session" ' ' && see STOPPED
+    claim $? "$session: it is played"
     still changes
-    tm send-keys -t "$name" C-l
+    tm send-keys -t "$session" C-l
     still anew
     diff changes anew
-    claim $? "$name: drawn anew it shows what it showed"
+    claim $? "$session: drawn anew it shows what it showed"
     ! grep -q $'\x1b\\[[0-9;]*40m' anew
-    claim $? "$name: the background is the terminal's own"
-    tm send-keys -t "$name" q
-    for _ in $(seq 200); do
-        if [ "$(tm display-message -p -t "$name" '#{pane_current_command}')" = sleep ]; then break; fi
-        sleep 0.1
-    done
-    [ "$(tm display-message -p -t "$name" '#{scroll_region_upper}-#{scroll_region_lower}')" = 0-39 ]
-    claim $? "$name: the whole screen scrolls again"
+    claim $? "$session: the background is the terminal's own"
+    tm send-keys -t "$session" q
+    within 20 pane_is '#{pane_current_command} #{scroll_region_upper}-#{scroll_region_lower}' 'sleep 0-39'
+    claim $? "$session: the whole screen scrolls again"
 done
 
 # Wide characters and combining marks are covered by pages, and change their colours and places.
-name=foreign
-tm new-session -d -s foreign -x 120 -y 40 "'$program' --engine sim --seed 1 -- python3 '$polyglot'; exec sleep 99"
-shows '我是领导者' && tm send-keys -t foreign ' ' && shows STOPPED &&
+session=foreign
+tm new-session -d -s foreign -x 120 -y 40 "'$program' --engine sim --seed 1 -- python3 '$polyglot'; exec sleep 600"
+see '我是领导者' && tm send-keys -t foreign ' ' && see STOPPED &&
     tm send-keys -t foreign ':theme light' Enter && tm resize-window -t foreign -x 81 -y 25
 claim $? "foreign: it is played"
 for key in '?' Escape e Escape Tab; do
@@ -75,9 +54,9 @@ grep -q '我是领导者' anew && diff changes anew
 claim $? "foreign: drawn anew it shows what it showed"
 
 # The terminal is stopped until more has changed than fits between it and the program.
-name=stopped
-tm new-session -d -s stopped -x 200 -y 50 "'$program' -n 10 --speed 10 --trace trace; exec sleep 99"
-shows 'leads'
+session=stopped
+tm new-session -d -s stopped -x 200 -y 50 "'$program' -n 10 --speed 10 --trace trace; exec sleep 600"
+see 'leads'
 server=$(tm display-message -p '#{pid}')
 kill -STOP "$server"
 for _ in $(seq 200); do
@@ -85,7 +64,7 @@ for _ in $(seq 200); do
     sleep 0.1
 done
 kill -CONT "$server"
-tm send-keys -t stopped ' ' && shows STOPPED
+tm send-keys -t stopped ' ' && see STOPPED
 claim $? "stopped: it goes on when the terminal does"
 still changes
 tm send-keys -t stopped C-l
@@ -107,8 +86,8 @@ screen end.txt
 K
 "$program" --engine sim --seed 3 --no-terminal --size 90x28 --keys keys --record cast
 sed -n 's/^\[[0-9.]*, "o", "\(.*\)"\]$/\1/p' cast | sed 's/\\u001b/\x1b/g; s/\\"/"/g; s/\\\\/\\/g' | tr -d '\n' > bytes
-name=cast
-tm new-session -d -s cast -x 100 -y 24 "cat bytes; tmux wait-for -S printed; sleep 99"
+session=cast
+tm new-session -d -s cast -x 100 -y 24 "cat bytes; tmux wait-for -S printed; sleep 600"
 tm wait-for printed
 still seen
 diff <(sed 's/ *$//' end.txt) <(sed 's/\x1b\[[0-9;]*m//g; s/ *$//' seen)

@@ -3,7 +3,6 @@
  * and byte by byte; the trace tells what was done to the cluster. */
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -25,20 +24,14 @@ static void start(void) {
 
 /* Ends it; how many commands of this text the trace has, or -1. */
 static int end_and_count(const char *command) {
-    char line[8192], wanted[200];
-    int count = 0;
+    char wanted[200];
     pty_type(&pty, "\033");
     pty_take(&pty, 100);
     pty_type(&pty, "q");
     const int status = pty_end(&pty);
     pty_close(&pty);
     snprintf(wanted, sizeof wanted, "\"event\":\"command\",\"text\":\"%s", command);
-    FILE *in = fopen(trace, "r");
-    while (in != NULL && fgets(line, sizeof line, in) != NULL) {
-        count += strstr(line, wanted) != NULL;
-    }
-    if (in != NULL)
-        fclose(in);
+    const int count = count_lines(trace, wanted);
     unlink(trace);
     return status == 0 ? count : -1;
 }

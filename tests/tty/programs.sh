@@ -33,7 +33,7 @@ trap '' TERM HUP
 while :; do sleep "$long"; done
 N
 
-tm new-session -d -s it -x 120 -y 40 "'$program' -n 3 -- sh node; echo ended \$?; exec sleep 99"
+tm new-session -d -s it -x 120 -y 40 "'$program' -n 3 -- sh node; echo ended \$?; exec sleep 600"
 see 'A leads'
 claim $? "the dashboard shows who leads"
 tm send-keys -t it K
@@ -65,7 +65,7 @@ tm send-keys -t it q && within 20 are 0
 claim $? "and end with us"
 tm kill-session -t it
 
-tm new-session -d -s it -x 120 -y 40 "'$program' -n 3 -- sleep $long; echo ended \$?; exec sleep 99"
+tm new-session -d -s it -x 120 -y 40 "'$program' -n 3 -- sleep $long; echo ended \$?; exec sleep 600"
 within 20 are 3 && tm send-keys -t it q && see 'ended 0' && ! shows 'broke the protocol'
 claim $? "keys are taken while programs start"
 within 20 are 0

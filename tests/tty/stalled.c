@@ -3,35 +3,21 @@
  * That the screen is right afterwards is seen by painted.sh. */
 #include <fcntl.h>
 #include <signal.h>
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "tty/lib_pty.h"
 
-enum { LINE_BYTES = 8192, MOMENT_US = 50000, MOMENTS_MAX = PTY_PATIENCE_MS * 1000 / MOMENT_US };
+enum { MOMENT_US = 50000, MOMENTS_MAX = PTY_PATIENCE_MS * 1000 / MOMENT_US };
 
 static struct pty pty;
 static char path[] = "/tmp/ringleader-tty-XXXXXX";
 
-/* How often the trace has this text by now. */
-static int count_lines(const char *text) {
-    static char line[LINE_BYTES];
-    int count = 0;
-    FILE *in = fopen(path, "r");
-    while (in != NULL && fgets(line, sizeof line, in) != NULL)
-        count += strstr(line, text) != NULL;
-    if (in != NULL)
-        fclose(in);
-    return count;
-}
-
 static bool wait_for_lines(const char *text, int count) {
-    for (int i = 0; i < MOMENTS_MAX && count_lines(text) < count; i++)
+    for (int i = 0; i < MOMENTS_MAX && count_lines(path, text) < count; i++)
         usleep(MOMENT_US);
-    return count_lines(text) >= count;
+    return count_lines(path, text) >= count;
 }
 
 static void press(const char *key) {
@@ -47,7 +33,8 @@ static void start_and_stall(const char *how) {
         press("\014");
         usleep(MOMENT_US);
     }
-    ok(wait_for_lines("\"event\":\"leader_write\"", count_lines("\"event\":\"leader_write\"") + 5),
+    ok(wait_for_lines("\"event\":\"leader_write\"",
+                      count_lines(path, "\"event\":\"leader_write\"") + 5),
        "%s: the trace goes on", how);
     press("K");
     ok(wait_for_lines("\"text\":\"kill ", 1), "%s: keys are taken", how);
@@ -61,7 +48,7 @@ static void ends(const char *how, int wanted) {
     const int status = pty_end(&pty);
     ok(status != -1 && WIFEXITED(status) && WEXITSTATUS(status) == wanted, "%s: with %d (%#x)", how,
        wanted, (unsigned)status);
-    ok(count_lines("\"type\":\"verdict\"") == 1, "%s: the trace has its verdict", how);
+    ok(count_lines(path, "\"type\":\"verdict\"") == 1, "%s: the trace has its verdict", how);
     ok(pty_modes_restored(&pty), "%s: the modes are restored", how);
     ok(pty_has(&pty, from, "\033[?1049l"), "%s: whoever reads on finds the screen given back", how);
     ok((fcntl(pty.slave, F_GETFL) & O_NONBLOCK) == 0, "%s: the shell can still write", how);
