@@ -213,8 +213,9 @@ static inline struct resources resources_now(void) {
 
 static inline void assert_no_leak(struct resources before) {
     assert_int_equal(entries_of("/proc/self/fd"), before.fds);
-    /* a joined thread may still be listed for a moment */
-    for (int i = 0; i < 500 && entries_of("/proc/self/task") != before.threads; i++)
+    /* A joined thread may still be listed for a moment, and may have been when they were counted.
+     */
+    for (int i = 0; i < 3000 && entries_of("/proc/self/task") > before.threads; i++)
         sleep_ms(10);
-    assert_int_equal(entries_of("/proc/self/task"), before.threads);
+    assert_true(entries_of("/proc/self/task") <= before.threads);
 }

@@ -43,8 +43,6 @@ printf '> 2026-03-01 10:00:0%s\n' '1,000 ERROR: Error communicating with DCS' '2
     '3,000 INFO: My wal position exceeds maximum replication lag' '4,000 WARNING: something else' > paste.log
 # for a test, which goes on for seconds after its faults
 sed 's/_ms":9/_ms":400/' node.sh > slow-node.sh
-# one that never leads
-sed '/wake"/d; s/=leader/=follower/; s/,"wake_in_ms":9//' node.sh > idle-node.sh
 # in real time, a run of a fixed length may end before a node has answered
 echo '20ms expect leader within 15s' > led.ring
 

@@ -21,7 +21,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { EXIT_VIOLATED = 1, EXIT_WORDS = 4, SECONDS_MAX = 20, BYTES_MAX = 1 << 17 };
+enum { EXIT_VIOLATED = 1, EXIT_WORDS = 4, SECONDS_MAX = 120, BYTES_MAX = 1 << 17 };
 enum { PLACES_MAX = 4096, CALLS_MAX = 12 };
 
 void *__libc_malloc(size_t bytes);

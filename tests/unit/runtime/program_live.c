@@ -192,9 +192,10 @@ TEST(a_pause_freezes_a_program_that_has_its_own_clock) {
     wait_for("A send tick");
     run_for(400 * US_PER_MS);
     cluster_pause(cluster, true);
-    for (int i = 0; i < 3; i++)
-        sleep_ms(100);
+    for (int i = 0; i < 3000 && !host()->node[A].process.frozen; i++)
+        sleep_ms(10);
     assert_true(host()->node[A].process.frozen);
+    sleep_ms(300); /* for the ticks that are in its pipe */
     const int64_t paused_us = cluster_now_us(cluster);
     run_to(paused_us);
     const unsigned ticks = TOTAL(EVENT_SEND);

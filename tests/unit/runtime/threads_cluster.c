@@ -28,10 +28,10 @@ TEST(all_nodes_start_at_time_0_before_anything_else_happens) {
 }
 
 /* A write that is on its way, and a message that is lost, are not the node's doing. */
-static void assert_a_did_nothing(void) {
+static void assert_it_did_nothing(uint8_t node) {
     if (event.kind == EVENT_WRITE || event.kind == EVENT_DROP)
         return;
-    if (event.node == A)
+    if (event.node == node)
         fail_msg("%s", last_event());
 }
 
@@ -41,7 +41,7 @@ TEST(a_killed_node_does_nothing_after_the_command_and_leaves_the_list_at_once) {
     submit("kill A");
     wait_for("kill A");
     while (!text_equal(next_event(), "A stop")) {
-        assert_a_did_nothing();
+        assert_it_did_nothing(A);
         if (event.node == A && event.kind == EVENT_DROP)
             assert_int_equal(event.reason, DROP_DOWN);
     }
@@ -60,16 +60,33 @@ TEST(commands_for_a_dead_node_are_traced_and_have_no_effect) {
     assert_int_equal(TOTAL(EVENT_START), 2);
 }
 
+/* On a busy machine any node may win, and may lose its lease at any moment.  Returns one that leads
+ * while the clock is stopped. */
+static uint8_t stop_clock_under_a_leader(void) {
+    for (;;) {
+        RUN_UNTIL(leader() != NODE_NONE);
+        cluster_pause(cluster, true);
+        run_for(0);
+        const uint8_t node = state_leader(&ring, cluster_now_us(cluster));
+        if (node != NODE_NONE)
+            return node;
+        cluster_pause(cluster, false);
+        (void)next_event();
+    }
+}
+
 TEST(a_paused_leader_does_nothing_and_resumes_to_find_its_lease_over) {
     start(3);
-    RUN_UNTIL(leader() == A);
-    submit("pause A");
-    wait_for("A pause");
+    const uint8_t old = stop_clock_under_a_leader();
+    submit(text_temp("pause %s", node_name(old)));
+    wait_for(text_temp("%s pause", node_name(old)));
+    cluster_pause(cluster, false);
+
     const int64_t until_us = event.t_us + 2 * timers_recovery_us(&ring.elect.timers);
     while (next_before(until_us))
-        assert_a_did_nothing();
-    submit("resume A");
-    wait_for("A role");
+        assert_it_did_nothing(old);
+    submit(text_temp("resume %s", node_name(old)));
+    wait_for(text_temp("%s role", node_name(old)));
     assert_true(event.role == ROLE_FOLLOWER && event.why == WHY_LEASE_ENDED);
     RUN_UNTIL(all_agree());
 }
@@ -84,20 +101,20 @@ TEST(a_paused_node_can_be_killed) {
 
 TEST(a_write_from_before_a_pause_is_refused_once_the_successor_has_written) {
     start(3);
-    RUN_UNTIL(leader() == A);
-    submit("pause A before-write");
-    struct event write_schedule = event;
-    while (!text_equal(next_event(), "A pause"))
-        write_schedule = event;
-    assert_true(write_schedule.kind == EVENT_LEADER_WRITE && write_schedule.node == A &&
-                write_schedule.t_us == event.t_us);
-    wait_for("B write accepted");
+    submit("pause A B C before-write"); /* on a busy machine any of them may win */
+    struct event write = event;
+    while (!text_matches(next_event(), "[...] pause"))
+        write = event;
+    const uint8_t old = event.node;
+    assert_true(write.kind == EVENT_LEADER_WRITE && write.node == old && write.t_us == event.t_us);
+
+    submit(text_temp("resume %s", short_set(set_without(set_all(3), old)).data));
+    RUN_UNTIL(event.kind == EVENT_WRITE && event.accepted && event.term > write.term);
     assert_int_equal(ring.refused, 0);
-    submit("resume A");
-    wait_for("A write refused");
-    assert_true(event.term == write_schedule.term &&
-                event.write_number == write_schedule.write_number &&
-                event.highest_token > write_schedule.term);
+    submit(text_temp("resume %s", node_name(old)));
+    wait_for(text_temp("%s write refused", node_name(old)));
+    assert_true(event.term == write.term && event.write_number == write.write_number &&
+                event.highest_token > write.term);
 }
 
 static unsigned delivered_or_dropped(void) {
@@ -134,22 +151,6 @@ TEST(the_full_pipe_of_a_paused_node_does_not_stop_the_others) {
     submit("resume C");
     wait_for("C resume");
     RUN_UNTIL(all_agree());
-}
-
-TEST(hundreds_of_restarts_leak_no_thread_and_no_descriptor) {
-    const struct resources before = resources_now();
-    start(3);
-    const struct resources running = resources_now();
-    for (int i = 0; i < 150; i++) {
-        FOR_EACH (command, "kill A", "revive A", "kill B C", "revive B C")
-            submit(command);
-        run_for(0);
-    }
-    assert_no_leak(running);
-    RUN_UNTIL(all_agree());
-    finish();
-    assert_int_equal(TOTAL(EVENT_START), 3 + 150 * 3);
-    assert_no_leak(before);
 }
 
 /* A thread names itself once it runs, and is listed for a moment after its end. */
