@@ -72,9 +72,3 @@ static inline struct elect_config config_of(uint8_t nodes, enum quorum_policy po
     elect_ring(&config, (const uint8_t[]){ 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 }, nodes);
     return config;
 }
-
-/* `make test ALL=1` */
-static inline bool tries_all(void) {
-    const char *all = getenv("ALL");
-    return all != NULL && all[0] != '\0';
-}

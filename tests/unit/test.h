@@ -116,9 +116,15 @@ static inline void play_story(void (*step)(const char *input, struct text *out),
 }
 #define STORY(step, story) play_story(step, story, __FILE__, __LINE__)
 
+/* `make test ALL=1` */
+static inline bool tries_all(void) {
+    const char *all = getenv("ALL");
+    return all != NULL && all[0] != '\0';
+}
+
 /* For a test that tries random cases: a part of them, unless ALL=1. */
 static inline int unless_all(int part, int all) {
-    return getenv("ALL") != NULL && *getenv("ALL") != '\0' ? all : part;
+    return tries_all() ? all : part;
 }
 
 /* For a step(): takes these words from the beginning of *line, and the blanks after them. */

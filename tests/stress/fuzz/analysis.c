@@ -6,7 +6,6 @@
  * and in which term; what it means; and how much later it comes, or how the writer's clock jumps.
  */
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "core/base/error.h"
 #include "core/base/macros.h"
@@ -95,13 +94,6 @@ static const char *const meanings[] = {
     "sentinel <ask",
 };
 enum { MEANINGS_USED = COUNT_OF(meanings) };
-
-static void must(bool holds, const char *what) {
-    if (holds)
-        return;
-    fprintf(stderr, "%s\n", what);
-    abort();
-}
 
 static void add_rules(struct log_reader *reader, uint8_t choice) {
     char text[8192];

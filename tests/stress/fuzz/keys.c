@@ -2,8 +2,6 @@
  *
  * Nothing may crash; an error points into the text.
  */
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "unit/all_subjects.h"
@@ -11,13 +9,6 @@
 #include "tui/script.h"
 
 #include "stress/fuzz/fuzz.h"
-
-static void must(int holds, const char *what) {
-    if (holds)
-        return;
-    fprintf(stderr, "%s\n", what);
-    abort();
-}
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     struct statement_error error;

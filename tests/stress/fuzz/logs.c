@@ -3,8 +3,6 @@
  * Without such a line all is the log, and the rules are a few plain ones.  The facts keep the
  * promises of logs/read/fact.h, and do not depend on the pieces in which the bytes come.
  */
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/error.h"
@@ -22,13 +20,6 @@ static const char plain_rules[] = "leader  {me} became {w} at term {term}\n"
                                   "leads  I lead\n"
                                   "follower  ({group}) Entering\n"
                                   "start  :M |...Ready\n";
-
-static void must(int holds, const char *what) {
-    if (holds)
-        return;
-    fprintf(stderr, "%s\n", what);
-    abort();
-}
 
 /* Returns a sum of all that it says. */
 static uint64_t check_log(const struct log *log) {

@@ -3,7 +3,6 @@
  * What is refused is refused in words that are safe to show; what is understood points into the
  * line and holds only nodes that there are.  The answer depends on the line alone.
  */
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,13 +18,6 @@
 #include "runtime/session/subject_program.h"
 
 #include "stress/fuzz/fuzz.h"
-
-static void must(int holds, const char *what) {
-    if (holds)
-        return;
-    fprintf(stderr, "%s\n", what);
-    abort();
-}
 
 static void check_value(const char *value, const char *line, size_t size) {
     if (value == NULL)

@@ -4,8 +4,6 @@
  * same when printed and parsed again; completion offers only words that go on from
  * what is there.
  */
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "unit/all_subjects.h"
@@ -24,13 +22,6 @@
 #include "unit/scenario_print.h"
 
 enum { PRINTED_BYTES = 1 << 20, ERRORS_MAX = 16 };
-
-static void must(int holds, const char *what) {
-    if (holds)
-        return;
-    fprintf(stderr, "%s\n", what);
-    abort();
-}
 
 /* Whoever leads: what a statement comes to can be read in a trace. */
 static void try_commands(const struct statement *statement, uint8_t nodes) {

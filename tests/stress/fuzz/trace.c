@@ -1,8 +1,6 @@
 /* Goal: no trace, whoever wrote it, breaks its reader, the judges or `explain`, and what was read
  * is written as it was understood.  Method: every line is read, written, read and written again;
  * its event goes into a monitor and into a record. */
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "unit/all_subjects.h"
@@ -18,13 +16,6 @@
 #include "stress/fuzz/fuzz.h"
 
 static struct monitor monitor;
-
-static void must(int holds, const char *what) {
-    if (holds)
-        return;
-    fprintf(stderr, "%s\n", what);
-    abort();
-}
 
 static void print(const struct trace_line *record, const struct trace_header *header, char *line) {
     struct text text = text_in(line, TRACE_LINE_BYTES);

@@ -1,4 +1,4 @@
-/* stability for programs and real systems: when a leader must stay, and each good reason for
+/* Stability for programs and real systems: when a leader must stay, and each good reason for
  * it to go. */
 #include "unit/test.h"
 

@@ -259,7 +259,7 @@ static bool survives_a_mute_node(enum quorum_policy policy, uint8_t mute, struct
     return finds_a_steady_leader();
 }
 
-TEST(a_node_that_hears_but_is_not_heard_stops_a_ring_only_without_the_rule_directly) {
+TEST(a_node_that_hears_but_is_not_heard_stops_a_ring_only_without_direct_messages) {
     const struct rule_set intact = { 0 };
     int stopped = 0;
     for (enum quorum_policy policy = QUORUM_ACTIVE; policy <= QUORUM_MAJORITY; policy++) {

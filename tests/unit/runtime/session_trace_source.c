@@ -1,5 +1,5 @@
 /* Where the events of a past run come from: a trace file, which is refused where it is out of
- * order, and the history in memory.  At the end: the names of logs that are followed. */
+ * order, and the history in memory. */
 #include <unistd.h>
 
 #include "core/base/error.h"

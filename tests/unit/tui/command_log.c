@@ -179,7 +179,7 @@ static void decide(const char *line, struct text *out) {
     text_add_n(out, at, strcspn(at, "\n"));
 }
 
-/* `hard_state` is about what comes after it, which may have been changed since. */
+/* `stable` is about what comes after it, which may have been changed since. */
 TEST(an_expectation_from_the_prompt_is_saved_where_it_was_decided) {
     STORY(decide, "met: expect leader B within 5s => 3s expect leader B within 5s\n"
                   "expect leader B within 5s      => # not met: 3s expect leader B within 5s\n"

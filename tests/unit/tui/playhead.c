@@ -187,7 +187,7 @@ TEST(steps_are_distinguished_even_if_all_have_the_same_time) {
                 "next mark            => 10ms after nobody violation\n");
 }
 
-TEST(a_livelock_that_check_has_found_opens_where_it_begins) {
+TEST(a_livelock_that_the_model_checker_has_found_opens_where_it_begins) {
     record("1ms note the loop begins");
     header.engine = ENGINE_CHECK;
     for (int ms = 2; ms < 32; ms++)
