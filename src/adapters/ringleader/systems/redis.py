@@ -88,7 +88,8 @@ class Redis(RedisServers):
     begins as the master. A Redis that exits is started again, as by Debian's unit. A proxy runs
     HAProxy, which looks for `role:master`. A store of one node is a Redis alone.
 
-    Our client asks the Sentinels for the master, and stays with it until a request fails.
+    Our client asks the Sentinels for the master, and stays with it until a request fails. The
+    master is named `mymaster`, unless a sentinel.conf says otherwise.
 
         ringleader survey redis --config redis.conf --config sentinel.conf
         ringleader -- redis --min-replicas-to-write 1 --down-after-milliseconds 5000
@@ -154,7 +155,7 @@ class Redis(RedisServers):
         if len({lines[0].words[0] for lines in self.sentinel_files}) > 1:
             raise UsageError("the files of the Sentinels begin with masters of different names")
 
-        ours = [Directive("sentinel monitor", "main - - ''")]
+        ours = [Directive("sentinel monitor", "mymaster - - ''")]
         monitor, *self.their_sentinel = for_this_node(self.sentinel_files, ours)
         self.master_name = monitor.words[0]
         self.quorum = self.overrides.pop("quorum", monitor.words[-1])
