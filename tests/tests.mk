@@ -78,8 +78,8 @@ AGAIN = +@$(MAKE) --no-print-directory test
 # With exec, for make passes a signal on to no one but its own child.
 test: all $(call programs,$(TESTS)) $(if $(filter web,$(KINDS)),web browser) ## the tests; KINDS='unit tty', ONLY=part-of-path, ALL=1
 	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' exec tests/run $(TESTS)
-deep: ## the tests that say `slow:` or `deep:`, with ALL=1
-	$(AGAIN) ALL=1 SAYING='slow|deep'
+deep: ## the tests that say `slow:`, and with ALL=1 those that say `deep:`
+	$(AGAIN) DEEP=1 SAYING='slow|deep'
 pages: ## the examples and links of the README and the manual
 lint: ## the rules for the sources
 pages lint:
