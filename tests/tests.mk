@@ -81,9 +81,10 @@ test: all $(call programs,$(TESTS)) $(if $(filter web,$(KINDS)),web browser) ## 
 deep: ## the tests that say `slow:`, and with ALL=1 those that say `deep:`
 	$(AGAIN) DEEP=1 SAYING='slow|deep'
 pages: ## the examples and links of the README and the manual
+	$(AGAIN) KINDS=pages
 lint: ## the rules for the sources
-pages lint:
-	$(AGAIN) KINDS=$@
+	@! command -v micromamba > /dev/null || .ci/linters
+	$(AGAIN) KINDS=lint
 chaos: ## the scenarios and the tests that say `threads:`, under ThreadSanitizer
 	$(AGAIN) SAN=tsan SAYING=threads ONLY=.ring
 prove: ## every row of the model checker's tables

@@ -8,7 +8,7 @@
  *
  * Downtime counts from the first election, or from when a real system is ready.
  * - With clients, it is the time in which no write is acknowledged that lasts, except for gaps of
- *   up to WRITES_GAP_US.  If there is an outside client, only its writes count.
+ *   up to WRITES_GAP_US.  If one client belongs to no node, only its writes count.
  * - For a service, it is the time in which no copy works.
  * - Otherwise it is the time in which no leader can act (availability.h) and commit
  *   (state_can_commit()).
