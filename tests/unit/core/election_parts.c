@@ -298,6 +298,9 @@ TEST(the_bounds_of_recovery_follow_from_the_timers) {
     assert_int_equal(timers_half_connected_recovery_us(&t), 10540); /* L + P more */
     assert_int_equal(timers_duration_us(&t, (struct duration){ 1500, DURATION_VOTE_TIMEOUT }),
                      4500);
+    assert_int_equal(timers_duration_us(&(struct timers){ .lease_us = 1999999 },
+                                        (struct duration){ 1000 * 1000, DURATION_LEASE }),
+                     1999999000);
     t.pre_vote_interval_us = 50;
     assert_int_equal(timers_recovery_us(&t), 5220); /* L + P + 2H + 2R is longer now */
 }
@@ -375,6 +378,7 @@ TEST(an_inequality_is_refused_at_its_bound_with_the_numbers) {
         assert_true(timers_hold(&t, rows[i].inequality));
         *field = rows[i].fails_us;
         assert_false(timers_hold(&t, rows[i].inequality));
+        assert_int_equal(timers_broken(&t), rows[i].inequality);
         struct text text = text_in(buffer, sizeof buffer);
         timers_explain(&t, rows[i].inequality, 0, &text);
         assert_string_equal(buffer, rows[i].text);

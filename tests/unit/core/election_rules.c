@@ -274,6 +274,8 @@ TEST(rule_6_a_leader_steps_down_when_its_lease_ends_and_before_anything_else) {
                 "300 => campaign; pre-vote directly to BC | answers A\n"
                 "A leader, beat 250, bound 200\n"
                 "200 => follower by rule 6; campaign; pre-vote directly to BC | answers A\n"
+                "B leader, beat 250, bound 200\n"
+                "200 => follower by rule 6\n"
                 "A leader, beat 200\n"
                 "200 => follower by rule 6 | bound 200, tried 250\n"
                 "A leader, beat 250\n"
