@@ -189,6 +189,8 @@ static void explain_skip(const struct state *state, const struct why_case *about
     if (waited_us >= 2 * timeout_us)
         why_so(out, "it even waited %s, because other answers had come late",
                short_time(waited_us).data);
+    if (next >= state->elect.nodes)
+        return; /* the event names no node of this ring */
 
     if (!state->node[next].live)
         why_so(out, "%s is down%s", to,

@@ -284,7 +284,7 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
 /* Returns whether this run may be replaced by another, and answers why if not.  It may not when
  * a trace is replayed, or under --readonly. */
 static bool may_begin(struct dashboard *d) {
-    if (!d->live)
+    if (d->next->given->recorded)
         return answer_refuse(d, "this is a recording: ringleader SCENARIO");
     /* Under --readonly, dashboard_may_act() words the refusal. */
     return !d->readonly || dashboard_may_act(d);
