@@ -950,6 +950,7 @@ enum err program_check_run(struct program_check *self, const char *command,
         const uint32_t runs = self->runs;
         program_check_close(self);
         *self = asked;
+        self->explorer = NULL;
         self->method = method;
         self->runs = method.after_runs ? runs : 0;
     }

@@ -72,7 +72,8 @@ static void suggest_groups(const struct dashboard *d) {
         return;
 
     const struct node_set minority = targets_minority(d);
-    const struct node_set side[] = { minority, set_minus(set_all(d->view->nodes), minority) };
+    const struct node_set rest = set_minus(set_all(d->view->nodes), minority);
+    const struct node_set side[NODES_MAX] = { minority, rest };
     set_groups(side, d->view->nodes);
 }
 
