@@ -8,6 +8,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/tell/story.h"
+#include "core/tell/story_steps.h"
 #include "core/tell/story_words.h"
 #include "core/tell/words.h"
 #include "core/trace/event.h"
@@ -17,10 +18,17 @@
 /* Of what led to the first failure, only so many of the latest steps are told. */
 enum { CONTEXT_MAX = 32 };
 
+/* Drops the oldest step, except for the faults that may explain a failure yet to come. */
 static void drop_oldest(struct told_story *self) {
+    int at = 0;
+    while (at == steps_main_fault(self->step, self->count) ||
+           at == steps_last_fault(self->step, self->count))
+        at++;
+
     self->count--;
     self->left_out++;
-    memmove(self->step, self->step + 1, (size_t)self->count * sizeof self->step[0]);
+    memmove(&self->step[at], &self->step[at + 1],
+            (size_t)(self->count - at) * sizeof self->step[0]);
 }
 
 static void keep(struct story_teller *self, const struct story_step *step) {

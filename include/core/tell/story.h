@@ -265,7 +265,7 @@ void story_event(struct story *self, const struct state *before, const struct ev
 /* Adds what time alone has done by now.  Use it on a copy: the next event does the same. */
 void story_time(struct story *self, const struct state *state, int64_t now_us);
 /* Returns the story cut down to at most `rows` steps.  It keeps the step `picked` (-1: none), the
- * fault, the first new leader and the damage, then the outcome and the other causes, and then the
+ * failures with their faults, and the new leader; then the outcome, the other causes and the
  * newest steps.  index[i] is set to the place in `self` of step i of the result. */
 struct story story_fit(const struct story *self, int rows, int picked,
                        int index[static STORY_STEPS_MAX]);

@@ -30,6 +30,14 @@ struct story_step *steps_joinable(struct story *self, const struct state *state,
 /* Returns when the last cause happened, or TIME_PAST.  With `harmful` it skips repairs. */
 int64_t steps_last_cause_us(const struct story *self, bool harmful);
 
+/* These search steps[0, count), and return a negative number if there is no fault. */
+
+/* Returns the index of the last cause that is not a repair. */
+int steps_last_fault(const struct story_step *steps, int count);
+/* Returns the index of the fault behind the latest failover, finished or not: the one that hit the
+ * leader, or else the last one before the election.  Without a failover it is the last fault. */
+int steps_main_fault(const struct story_step *steps, int count);
+
 /* ---- changing ---- */
 
 /* Makes a step that happens once, at t_us, and rests on the current event.  `node` may be

@@ -5,6 +5,7 @@
 
 #include "core/base/text.h"
 #include "core/tell/story.h"
+#include "core/tell/story_steps.h"
 #include "report/run_record.h"
 #include "report/told_story.h"
 #include "runtime/io/writer.h"
@@ -57,10 +58,16 @@ void explain_story_around(const struct run_record *record, int64_t focus_us, int
         return;
     }
 
+    int before = 0;
+    while (before < count && steps[before].t_us <= focus_us)
+        before++;
+    const int fault = steps_main_fault(steps, before), last_fault = steps_last_fault(steps, before);
+
+    /* The faults are never skipped: later turns are skipped in their place. */
     const int shown_max = lines_max - 1;
     int skipped = count_skipped(record, focus_us, shown_max), shown = 0;
     for (int i = 0; i < count && shown < shown_max; i++) {
-        if (!is_turn(&steps[i]) || skipped-- > 0)
+        if (!is_turn(&steps[i]) || (i != fault && i != last_fault && skipped-- > 0))
             continue;
 
         add_step(&steps[i], out);

@@ -28,21 +28,39 @@ int steps_first(const struct story *self, int kind, int from) {
     return -1;
 }
 
-/* Returns the place of the fault from which a reader counts the failover.  That is the first
- * cause that hit a leader, or else the last harmful one before a node became leader. */
-static int find_fault(const struct story *self) {
-    for (int i = 0; i < self->count; i++) {
-        if (self->step[i].hits_leader)
-            return i;
+static bool is_fault(const struct story_step *step) {
+    return story_step_is_cause(step) && !story_step_has(step, IS_REPAIR);
+}
+
+int steps_last_fault(const struct story_step *steps, int count) {
+    int last = count - 1;
+    while (last >= 0 && !is_fault(&steps[last]))
+        last--;
+    return last;
+}
+
+int steps_main_fault(const struct story_step *steps, int count) {
+    int on_leader = -1, before_election = -1;
+    bool has_election = false;
+
+    for (int i = count - 1; i >= 0; i--) {
+        const struct story_step *step = &steps[i];
+        const bool is_election = step->kind == STORY_LEAD;
+        if (on_leader >= 0 && (is_election || story_step_has(step, IS_REPAIR)))
+            break;
+        if (before_election >= 0 && is_election)
+            break;
+
+        has_election |= is_election;
+        if (step->hits_leader)
+            on_leader = i;
+        else if (has_election && before_election < 0 && is_fault(step) && step->kind != STORY_START)
+            before_election = i;
     }
 
-    int fault = 0;
-    for (int i = 0; i < self->count && self->step[i].kind != STORY_LEAD; i++) {
-        if (story_step_is_cause(&self->step[i]) && !story_step_has(&self->step[i], IS_REPAIR))
-            fault = i;
-    }
-
-    return fault;
+    if (on_leader >= 0)
+        return on_leader;
+    return before_election >= 0 ? before_election : steps_last_fault(steps, count);
 }
 
 static int find_worst_damage(const struct story *self) {
@@ -60,20 +78,37 @@ void steps_choose(const struct story *self, int count, int picked,
     while (last_cause > 0 && !story_step_is_cause(&self->step[last_cause]))
         last_cause--;
 
-    /* The first new leader comes before every later step.  Without it, a later leader or
-     * follower would read as the end of the failover. */
-    const int fault = find_fault(self), lead = steps_first(self, STORY_LEAD, fault);
+    const int damage = find_worst_damage(self);
+    const int split = steps_first(self, STORY_SPLIT_BRAIN, 0);
+    const int violation = steps_first(self, STORY_VIOLATION, 0);
+
+    /* Damage is detected late.  If a split brain preceded it, the cause lies before that. */
+    int failure = damage >= 0 ? damage : violation;
+    if (split >= 0 && (damage < 0 || split < damage))
+        failure = split;
+
+    const int fault = steps_main_fault(self->step, failure >= 0 ? failure : self->count);
+    const int last_fault = steps_last_fault(self->step, failure);
+
+    /* Each failure ranks below its fault.  The first new leader ranks above later ones, which
+     * would otherwise read as the end of the failover. */
+    const int lead = steps_first(self, STORY_LEAD, fault + 1);
     const int last = self->count - 1;
     const int wanted[] = { picked,
                            fault,
+                           last_fault > lead ? last_fault : lead,
+                           damage,
+                           steps_main_fault(self->step, split),
+                           split,
+                           steps_main_fault(self->step, violation),
+                           violation,
                            lead,
-                           find_worst_damage(self),
-                           steps_first(self, STORY_SPLIT_BRAIN, 0),
-                           steps_first(self, STORY_VIOLATION, 0),
+                           last_fault,
                            lead < 0 ? last : -1, /* Without a new leader, this is the outcome. */
                            last_cause,
                            last,
-                           0 };
+                           0,
+                           steps_first(self, STORY_LEAD, 0) };
     memset(kept, 0, STORY_STEPS_MAX * sizeof kept[0]);
     for (size_t i = 0; i < COUNT_OF(wanted) && count > 0; i++) {
         if (wanted[i] < 0 || wanted[i] >= self->count || kept[wanted[i]])

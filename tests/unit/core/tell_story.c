@@ -263,6 +263,41 @@ TEST(a_short_story_keeps_the_fault_the_new_leader_and_the_damage) {
                 "9000 links are healed; 9200 134 writes lost\n");
 }
 
+/* A real system whose incident is still open after a first, harmless failover. */
+static void b_has_replaced_a(void) {
+    a_leads();
+    seen.subject = &subject_system;
+    seen.elect.timers.vote_timeout_us = MS(35000);
+    system_state(&seen)->has_clients = true;
+    STORY(tell, "1000 A stops\n"
+                "1300 B leads term 2\n"
+                "1500 A starts\n");
+}
+
+TEST(a_short_story_blames_the_fault_before_the_failure) {
+    b_has_replaced_a();
+    STORY(tell, "2000 isolate B\n"
+                "2300 C leads term 3\n");
+    acknowledge(B, 1400, 3000);
+    acknowledge(C, 2400, 3000);
+    acknowledge(B, 3100, 4000);
+    acknowledge(C, 3100, 4000);
+    STORY(tell, "5000 heal\n"
+                "5100 B is follower\n"
+                "5150 C pauses\n"
+                "5200 lost 532\n"
+                "rows 4 => 2000 partition [...]; 2300 C leads term 3; 2400 split brain; "
+                "5200 532 writes lost\n");
+}
+
+TEST(a_short_story_keeps_a_fault_that_spared_the_leader) {
+    b_has_replaced_a();
+    STORY(tell, "2000 C stops\n"
+                "2500 C starts\n"
+                "3000 lost 7\n"
+                "rows 3 => 1000 A is killed; 2000 C is killed; 3000 7 writes lost\n");
+}
+
 TEST(a_short_story_never_reads_as_a_longer_failover) {
     a_leads();
     STORY(tell, "1000 C pauses\n"
