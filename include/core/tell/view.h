@@ -11,6 +11,7 @@
 #include "core/base/node.h"
 #include "core/election/reasons.h"
 #include "core/tell/story.h"
+#include "core/tell/why_cause.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/property.h"
@@ -64,6 +65,7 @@ struct view {
     uint8_t place[NODES_MAX];  /* [node]: its position on the ring */
     const struct state *state; /* borrowed, at the same moment; a copy of the view needs its own */
     struct story story;
+    struct last_election last_election;
     struct side_clients clients;
     struct view_property {
         uint64_t unexpected;           /* violations that the scenario did not ask for */

@@ -53,7 +53,7 @@ class Remedies:
     lost_writes: str = ""
     lost_on_restart: str = ""  # writes were lost although no other node took over
     split_brain: str = ""
-    downtime: str = ""
+    downtime: str = ""  # the dashboard shows each `setting` in it during a failover
     app_waits: str = ""  # the application's connection waits on a node
     app_errors: str = ""  # the application keeps printing an error
 
@@ -83,6 +83,10 @@ class System(ABC):
     has_durable_terms = True  # a Role's term never falls, and has one leader
     overlap_s: float = 0  # how long two leaders may overlap, if that is to be limited
     has_short_timeouts = True  # it heeds `node.SHORT`
+
+    # For the dashboard's countdown, if all nodes wait a fixed time after the leader falls silent.
+    detector = ""  # who waits: "Sentinel"
+    detector_timeout = ""  # a key of read_settings(); a value without a unit is in milliseconds
 
     # Its processes.
     ports: Mapping[int, str] = {}  # the protocol of each, or a name for its packets

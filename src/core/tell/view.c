@@ -22,6 +22,7 @@
 #include "core/election/reasons.h"
 #include "core/tell/story.h"
 #include "core/tell/subject_tell.h"
+#include "core/tell/why_cause.h"
 #include "core/trace/cuts.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
@@ -418,6 +419,7 @@ void view_event(struct view *self, const struct event *event) {
     const struct subject *subject = self->header.subject;
     log_event(self, event);
     story_event(&self->story, self->state, event);
+    last_election_update(&self->last_election, &self->story, self->state);
     if (!subject->runs_in_real_time)
         update_clients(&self->clients, self->state, event);
     if (subject->reports_roles && event->node < self->nodes)

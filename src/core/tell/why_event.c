@@ -47,6 +47,14 @@ static void describe_fixed(const struct fixed_lines *lines, struct why *out) {
 
 /* ---- commands -------------------------------------------------------------------------------- */
 
+/* Replaces the help text of commands where that also describes their other forms. */
+static const char *const effects[COMMAND_COUNT] = {
+    [COMMAND_KILL] = "the node stops at once, as in a power loss",
+    [COMMAND_PAUSE] = "a paused node does nothing until it resumes",
+    [COMMAND_RESIGN] = "the leader gives up its role",
+    [COMMAND_HEAL] = "the links were healed",
+};
+
 /* A command without a row here is explained by its help text alone. */
 static const struct fixed_lines by_command[COMMAND_COUNT] = {
     [COMMAND_KILL] = { .what_if = "a paused node would have kept its memory, and under quorum "
@@ -93,7 +101,8 @@ static void explain_command(const struct state *state, const struct command *com
                             struct why *out) {
     const enum command_shape shape = command_info_of(command)->shape;
     const char *word = command_word(command);
-    why_so(out, "what `%s` does: %s", word, command_info_of(command)->help);
+    const char *effect = effects[command->kind];
+    why_so(out, "%s", effect != NULL ? effect : command_info_of(command)->help);
     describe_fixed(&by_command[command->kind], out);
     if (command_has(command, CUTS_LINKS))
         why_if(out, "`heal` (the key h) restores all links");

@@ -16,6 +16,10 @@ struct short_text figure_time(int64_t us) {
     return short_format("0.%d s", us > 0 ? (int)(us / (US_PER_S / 10)) : 0);
 }
 
+struct short_text figure_outage(int64_t us) {
+    return us < 1000 * US_PER_S ? short_seconds(time_max(us, 0)) : words_duration(us);
+}
+
 struct short_text figure_dots(int votes, int need) {
     votes = clamp(votes, 0, need);
     return short_format("%.*s%.*s", votes, "●●●●●●●●●●", need - votes, "○○○○○○○○○○");

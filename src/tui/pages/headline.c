@@ -113,11 +113,11 @@ static int64_t leading_since_us(const struct state *state, struct node_set leade
 enum style headline_describe(const struct scene *self, struct text *out) {
     const struct state *state = self->state;
     const struct node_set leaders = situation_leaders(state, self->now_us);
-    struct short_text since = figure_time(self->now_us - self->availability.since_us);
     if (set_is_empty(leaders)) {
         const enum style style =
             (self->programs ? describe_candidates : describe_best_candidate)(self, out);
-        text_addf(out, "no leader for %s\n", since.data);
+        text_addf(out, "no leader for %s\n",
+                  figure_outage(self->now_us - self->availability.since_us).data);
         if (!situation_has_started(state))
             text_add(out, "the nodes are starting\n");
         else if (set_is_empty(state_live(state)))
@@ -139,7 +139,7 @@ enum style headline_describe(const struct scene *self, struct text *out) {
         return STYLE_BAD;
     }
 
-    since = figure_time(self->now_us - leading_since_us(state, leaders));
+    const struct short_text since = figure_time(self->now_us - leading_since_us(state, leaders));
 
     if (state->has_many_leaders) {
         const bool are_apart = state_leaders_conflict(state, leaders);

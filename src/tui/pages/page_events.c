@@ -141,7 +141,13 @@ static void draw_list(const struct dashboard *d, const struct event_list *list, 
 
 void events_draw(const struct dashboard *d, const struct view *view, struct rect rect,
                  struct cells *cells) {
-    const struct event_list list = events_matching(view, "");
+    struct event_list list = { .view = view };
+    for (int back = 0; back < view_log_count(view); back++) {
+        const struct view_line *line = view_log_at(view, back);
+        if (line->event.kind != EVENT_DROP)
+            list.line[list.count++] = line;
+    }
+
     draw_list(d, &list, 0, rect, cells);
 }
 

@@ -52,7 +52,17 @@ static enum style step_style(const struct story_step *step) {
     return styles[story_info_of(step)->style];
 }
 
-/* Draws the story, one step a row: the seconds since the incident began, a glyph and the text.
+/* Formats the time of a step for five columns, rounded like the failover time below the ring. */
+static struct short_text format_offset(int64_t us) {
+    const long long tenths = (us / (US_PER_S / 20) + 1) / 2,
+                    seconds = (us / (US_PER_S / 2) + 1) / 2;
+    if (tenths < 1000)
+        return short_format("+%lld.%lld", tenths / 10, tenths % 10);
+    return seconds < 10000 ? short_format("+%lld", seconds)
+                           : short_format("+%lldh", seconds / 3600);
+}
+
+/* Draws the story, one step a row: the seconds since the first row, a glyph and the text.
  * Steps after the moment shown are dim, and the picked one is highlighted. */
 static void draw_story(const struct scene *self, struct rect rect) {
     enum { GLYPH_COL = 5, TEXT_COL = 7, SENTENCE_COLS = 42 };
@@ -64,26 +74,22 @@ static void draw_story(const struct scene *self, struct rect rect) {
     /* Steps are left out if there are more than rows.  index[] has their places in `story`. */
     int index[STORY_STEPS_MAX];
     const struct story shown = story_fit(&story, rect.rows, picked, index);
+    const int64_t from_us =
+        shown.count > 0 && index[0] > 0 ? shown.step[0].first_us : story.began_us;
+    /* The widest times extend into the left margin. */
+    const struct rect times = { rect.row, rect.col - 1, rect.rows, GLYPH_COL };
 
     for (int row = 0; row < shown.count; row++) {
         const int at = index[row];
         const struct story_step *step = &shown.step[row];
         const bool ahead = step->t_us > self->now_us;
-        const long long tenths = (step->t_us - story.began_us) / (US_PER_S / 10);
-        struct text time = text_local(24), text = text_local(STORY_SENTENCE_BYTES);
-
-        /* At most five columns: tenths below 10 s, seconds below 10000 s, and then hours. */
-        if (tenths < 100)
-            text_addf(&time, "+%lld.%lld", tenths / 10, tenths % 10);
-        else if (tenths < 100000)
-            text_addf(&time, "+%lld", tenths / 10);
-        else
-            text_addf(&time, "+%lldh", tenths / 36000);
+        struct text text = text_local(STORY_SENTENCE_BYTES);
 
         /* The brief form is for columns too few for the whole sentence. */
         story_step_describe(step, rect.cols < SENTENCE_COLS ? STORY_BRIEF : STORY_SHORT, &text);
         cells_begin(self->cells, first ? CLICK_STEP : CLICK_NOTHING, (uint32_t)at);
-        cells_text(self->cells, rect, row, 0, STYLE_DIM, time.data);
+        draw_text_right(self->cells, times, row, times.cols, STYLE_DIM,
+                        format_offset(step->t_us - from_us).data);
 
         /* A sentence that is too long for its place takes that of the glyph, too. */
         if (step->kind == STORY_RIVAL && rect.cols < SENTENCE_COLS) {

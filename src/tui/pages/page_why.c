@@ -3,7 +3,7 @@
  * The answers are worked out once, when a key asks, and kept in `state`; the sheet only draws
  * them. */
 
-#include <inttypes.h>
+#include <stdint.h>
 
 #include "core/base/node.h"
 #include "core/base/text.h"
@@ -23,6 +23,7 @@
 #include "tui/model/playhead.h"
 #include "tui/pages/pages.h" /* why_page */
 #include "core/tell/why.h"
+#include "core/tell/why_cause.h"
 #include "core/tell/why_node.h"
 #include "core/tell/words.h"
 #include "tui/subject_tui.h"
@@ -36,7 +37,7 @@ static struct {
     bool shows_rule;  /* the user has asked for the rule and all of its conditions */
     int64_t shown_us; /* when it was asked */
     size_t number;    /* of the event to ask about, too; SIZE_MAX: there is none */
-    char question[64], event_heading[96];
+    char question[64], cause[WHY_TEXT_BYTES], event_heading[96];
     struct why of_node, of_event;
 } state;
 
@@ -47,6 +48,7 @@ static const char none_yet[] = "nothing has happened to this node yet";
  * says. */
 static void ask_status(struct dashboard *d, uint8_t node) {
     struct text question = text_in(state.question, sizeof state.question);
+    struct text cause = text_in(state.cause, sizeof state.cause);
     const bool leads = state_leads(d->view->state, node, d->now_us);
 
     d->selected = node;
@@ -56,6 +58,8 @@ static void ask_status(struct dashboard *d, uint8_t node) {
     /* Scroll the sheet to its top. */
     page_sheet_state(d, &why_page)->top = 0;
     state.of_event.count = 0;
+    if (!subject_tui_of(d->view->header.subject)->hides_election)
+        why_cause(d->view, node, &cause);
     why_node(d->view, node, d->now_us, &state.of_node);
     text_copy(state.event_heading, sizeof state.event_heading,
               playhead_none_before(d->playhead, none_yet));
@@ -77,8 +81,7 @@ static void ask_event(struct dashboard *d, size_t number) {
     page_sheet_state(d, &why_page)->top = 0;
     state.number = number;
     /* Less than a millisecond apart is not worth a mention. */
-    text_addf(&heading, "event %" PRIu64 " of the run, at %s", event.seq,
-              words_moment(event.t_us).data);
+    text_addf(&heading, "at %s", words_moment(event.t_us).data);
     if (apart_us >= US_PER_MS)
         text_addf(&heading, ", %s later", short_time(apart_us).data);
     if (apart_us <= -US_PER_MS)
@@ -188,7 +191,7 @@ static void add_plain(const struct dashboard *d, struct sheet *sheet, const stru
     }
 }
 
-/* Adds the stored answers to the sheet: first about the node, then about the event. */
+/* Adds the stored answers to the sheet: the cause, the node, and then the event. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     const bool is_plain = d->view->header.subject->has_known_rules && !state.shows_rule;
     void (*const add)(const struct dashboard *, struct sheet *, const struct why *) =
@@ -196,8 +199,12 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     sheet->title = state.question;
     sheet->shrinks = d->cols > SHEET_COLS;
 
-    sheet_line(sheet, STYLE_DIM,
-               text_temp("at %s, when you asked", words_moment(state.shown_us).data));
+    if (state.cause[0] != '\0') {
+        sheet_line(sheet, STYLE_TITLE, state.cause);
+        sheet->row++;
+    }
+
+    sheet_line(sheet, STYLE_DIM, text_temp("at %s", words_moment(state.shown_us).data));
     add(d, sheet, &state.of_node);
 
     /* An empty line between the two answers. */

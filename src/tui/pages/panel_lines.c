@@ -120,7 +120,9 @@ static void add_term(struct panel *panel) {
         text_add(&label, "leads");
 
     const int64_t since_us = follows ? panel->report->follows_us : node->changed_us;
-    const struct short_text since = figure_time(time_minus(scene->now_us, since_us));
+    const int64_t age_us = time_minus(scene->now_us, since_us);
+    const struct short_text since =
+        panel->status == STATUS_DOWN ? figure_outage(age_us) : figure_time(age_us);
     if (panel->status == STATUS_DOWN) {
         const char *const figures[] = { text_temp("down for %s", since.data),
                                         text_temp("down %s", since.data),
@@ -137,7 +139,7 @@ static void add_term(struct panel *panel) {
 /* Adds for how long a node has been paused. */
 static void add_paused(struct panel *panel) {
     const int64_t paused_us = time_minus(panel->scene->now_us, panel->state->changed_us);
-    panel_add(panel, STYLE_PLAIN, text_temp("paused for %s", figure_time(paused_us).data));
+    panel_add(panel, STYLE_PLAIN, text_temp("paused for %s", figure_outage(paused_us).data));
 }
 
 /* Adds which keys revive a node that is down, if the user may press them.  A lesson tells that

@@ -94,6 +94,19 @@ def writes_have_stopped(now, span=None):
     return now.world.has_clients and stopped_us > WRITE_LAG_US and (not span or lasts(span, stopped_us))
 
 
+def are_reported(now, settings, name=None):
+    return set(settings.split(", ")) <= {event["setting"] for event in now.world.of("setting", node=name)}
+
+
+def counts_down(now, timeout_s, setting, left):
+    """The timer starts with the last command, which may take a moment to have its effect."""
+    timeout_us = round(float(timeout_s) * 1_000_000)
+    starts_us = [event["t_us"] for event in now.world.of("command", "stop", "pause", until_us=now.t_us)]
+    lefts_us = [start_us + timeout_us - now.t_us for start_us in starts_us[-2:]]
+    return are_reported(now, f"{setting}={timeout_us // 1000}") and any(
+        lasts(left, left_us) if left else 0 < left_us < 1_000_000 for left_us in lefts_us)
+
+
 def are_the_writes(now, acknowledged, lost, name=None):
     return [number(acknowledged), number(lost or "0")] == [now.world.writes(kind, name, now.t_us) for kind in ("acknowledged", "lost")]
 
@@ -201,6 +214,8 @@ SENTENCE = Sentences(
     (r"<node> leads because only live nodes count; .*", lambda now, name: name in now.leaders() and 2 * len(now.down()) >= len(now.node)),
     (r"<node> is paused, but its lease is valid for another <span>",
      lambda now, name, span: name in now.paused() and lasts(span, lease_left_us(now, name) - 9999, lease_left_us(now, name))),
+    (r"the wait depends on (.*) \(as set on <node>\)", are_reported),
+    (r".* waits ([\d.]+) s \((\S+)\): (?:about <span> left|almost over)", counts_down),
     (r"<node> was the leader when it was paused", lambda now, name: name in now.leaders() and now.node[name].cause == "pause"),
     (r"<node> (?:is still the leader, but its disk (?:hangs|(is full)))",
      lambda now, name, full: name in now.leaders() and now.node[name].disk != "works" and bool(full) == (now.node[name].disk == "full")),

@@ -44,6 +44,7 @@ extern const char *const setting_source_words[SETTING_SOURCES];
 struct server_settings {
     char lines[SETTING_SOURCES][1024]; /* NAME=VALUE on each */
     uint32_t unlisted;                 /* further ones, which only the trace has */
+    uint8_t node;                      /* that reported them */
 };
 
 struct server_setting {

@@ -38,6 +38,12 @@ struct pattern_groups {
     bool ends_have_job; /* --ends has that group, too; not in a trace */
 };
 
+/* What waits for a fixed timeout before it declares the leader dead.  Both "" if unknown. */
+struct failure_detector {
+    char name[NAME_BYTES];    /* "Sentinel" */
+    char setting[NAME_BYTES]; /* "down-after-milliseconds" */
+};
+
 struct system_setup {
     char system[NAME_BYTES];          /* "Redis 7.0.15"; "" for the user's own system */
     char title[NAME_BYTES];           /* "Redis with Sentinel"; "" for the user's own system */
@@ -61,6 +67,7 @@ struct system_setup {
     char component[COMPONENT_COUNT][NAME_BYTES]; /* a part of each one's command line, or "" */
     bool has_fencing;                            /* its nodes can switch each other off and on */
     char remedy[REMEDY_COUNT][REMEDY_BYTES];     /* "see `appendonly`", or "" */
+    struct failure_detector detector;
 
     /* Only with an application (assets/manual/applications.md), which has `works` and `idle_us`,
      * too.  Its commands are for a shell, and not in the trace. */

@@ -14,6 +14,7 @@
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/packet_rules.h"
+#include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
@@ -35,6 +36,8 @@ struct system_state {
     bool has_clients, is_store, has_work, has_roles_by_work;
     struct node_set nodes, with_client;
     char leading_role[EVENT_WORD_BYTES];
+    struct failure_detector detector;
+    char downtime_remedy[REMEDY_BYTES];
 
     struct availability store; /* with is_store: its leaders, their rivalry and their failovers */
     struct system_node_state node[NODES_MAX];

@@ -113,6 +113,7 @@ class Redis(RedisServers):
     ports = {PORT: "redis", SENTINEL_PORT: "redis"}
     server_pattern = f":{PORT}"
     manager_pattern = "[sentinel]"
+    detector = "Sentinel"
     proxy = Proxy(
         PORT,
         check=[
@@ -165,6 +166,10 @@ class Redis(RedisServers):
         self.runs_sentinel = not ALONE and (self.sentinel or NODE not in MEMBERS)
         self._voters_differ = MEMBERS != NODES
         self._complete_login()
+
+        timeout = "down-after-milliseconds"
+        if len({value_of(lines, f"sentinel {timeout}") for lines in self.sentinel_files}) <= 1:
+            self.detector_timeout = timeout
 
     def _complete_login(self) -> None:
         """If only one of the two files is the user's, makes ours fit its passwords."""

@@ -323,6 +323,24 @@ static enum err check_commands(struct settings *settings, struct err_info *info)
     return err;
 }
 
+/* Reads the failure detector, unless an option gives some node a timeout of its own. */
+static void read_detector(const struct system_file *file, struct failure_detector *out) {
+    const struct head_value setting = system_file_value(file, "detector-timeout");
+    *out = (struct failure_detector){ 0 };
+    if (setting.data[0] == '\0')
+        return;
+
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        struct text options = text_local(PROGRAM_BYTES);
+        scoped_options_add_of_node(file->options, node, &options);
+        if (strstr(options.data, setting.data) != NULL)
+            return;
+    }
+
+    text_copy(out->name, sizeof out->name, system_file_value(file, "detector").data);
+    text_copy(out->setting, sizeof out->setting, setting.data);
+}
+
 /* Decides on the timeouts, and reads what the file says for them into *own. */
 static enum err read_defaults(const struct system_file *file, struct system_setup *setup,
                               struct settings *own, struct err_info *info) {
@@ -339,6 +357,7 @@ static enum err read_defaults(const struct system_file *file, struct system_setu
     for (size_t i = 0; err == ERR_NONE && i < COUNT_OF(defaults); i++)
         err = system_file_default(file, defaults[i], has_default_timeouts, own, info);
 
+    read_detector(file, &setup->detector);
     setup->has_slow_timeouts = can_shorten && has_default_timeouts &&
                                setup->config_paths[0] == '\0' &&
                                system_setup(own)->failover_us > SLOW_FAILOVER_US;

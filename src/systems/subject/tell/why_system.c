@@ -20,6 +20,7 @@
 #include "core/trace/state.h"
 #include "core/trace/summary.h"
 #include "systems/subject/judge/properties.h"
+#include "systems/subject/tell/timeout_wait.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/packet_filter.h"
@@ -103,6 +104,13 @@ static void add_other_primaries(const struct state *state, uint8_t node, struct 
 
 struct phrase why_system_situation(const struct state *state, int64_t now_us,
                                    struct synopsis *out) {
+    struct text wait = text_local(SYNOPSIS_BYTES);
+    if (timeout_wait_describe(state, now_us, &wait)) {
+        out->tone = SITUATION_WARN;
+        out->remedy = state_needs_heal(state) ? REMEDY_HEAL : REMEDY_NONE;
+        return why_phrase("%s", wait.data);
+    }
+
     const struct node_set leaders = situation_leaders(state, now_us);
     if (!state_is_ready(state) || set_is_empty(leaders))
         return situation_by_roles(state, now_us, out);
@@ -257,8 +265,7 @@ static const char *meaning_of(const struct state *state, const struct event *eve
     case EVENT_FOLLOW:
         if (system_state(state)->has_roles_by_work)
             return "a node counts as the leader while its lines show that it works";
-        return "ringleader asks each node for its role several times a second, and this was the "
-               "answer. The node's log may give the reason";
+        return "the node's log may give the reason";
     case EVENT_PAUSE:
         return "all processes of the node are paused, while its clock keeps running";
     case EVENT_READY:

@@ -82,6 +82,7 @@ void config_changes_add(struct config_changes *self, enum change_kind kind, cons
 
 void server_settings_event(struct server_settings *self, const struct event *event) {
     char *lines = self->lines[system_event(event)->setting_source];
+    self->node = event->node;
     self->unlisted +=
         !insert(lines, sizeof self->lines[0], strlen(lines), text_temp("%s\n", event->own_text));
 }

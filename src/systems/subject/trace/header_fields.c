@@ -31,6 +31,8 @@ const struct json_field system_setup_fields[] = {
     FIELD("fencing", BOOL, has_fencing, SET),
     FIELD("manager", TEXT, component[COMPONENT_MANAGER], SET),
     FIELD("server", TEXT, component[COMPONENT_SERVER], SET),
+    FIELD("detector", TEXT, detector.name, SET),
+    FIELD("detector_timeout", TEXT, detector.setting, SET),
     FIELD("remedy_lost_writes", TEXT, remedy[REMEDY_LOST_WRITES], SET),
     FIELD("remedy_lost_on_restart", TEXT, remedy[REMEDY_LOST_ON_RESTART], SET),
     FIELD("remedy_split_brain", TEXT, remedy[REMEDY_SPLIT_BRAIN], SET),

@@ -39,6 +39,9 @@ static void begin_system(struct state *state, const struct trace_header *header)
     own->nodes = header_system_nodes(header);
     own->with_client = header_client_nodes(header);
     text_copy(own->leading_role, sizeof own->leading_role, header_leading_role(header));
+    own->detector = system_setup(header)->detector;
+    text_copy(own->downtime_remedy, sizeof own->downtime_remedy,
+              system_setup(header)->remedy[REMEDY_DOWNTIME]);
     failovers_init(&own->store.failovers, header_has_many_primaries(header));
 
     own->writes = (struct writes){

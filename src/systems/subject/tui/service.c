@@ -83,11 +83,11 @@ static enum style add_headline(const struct view *view, int64_t now_us, struct t
         style = STYLE_BAD;
     } else if (set_is_empty(workers)) {
         text_addf(out, "no copy works\nfor %s\n",
-                  figure_time(vacant_for_us(view, now_us, NULL)).data);
+                  figure_outage(vacant_for_us(view, now_us, NULL)).data);
         style = vacant != NULL ? STYLE_WARN : STYLE_PLAIN;
     } else if (vacant != NULL) {
         text_addf(out, "no work under %s\nfor %s\n", vacant->name,
-                  figure_time(vacant_for_us(view, now_us, vacant)).data);
+                  figure_outage(vacant_for_us(view, now_us, vacant)).data);
         style = STYLE_WARN;
     } else if (set_count(workers) > 1) {
         text_addf(out, "★ %s work\n%s\n", words_names(workers).data,
@@ -170,7 +170,7 @@ static void add_end(struct panel *panel, enum style style, const char *line) {
 static void add_fault(struct panel *panel) {
     const uint8_t node = panel->node;
     const struct state_node *own = panel->state;
-    const struct short_text since = figure_time(time_minus(panel->now_us, own->changed_us));
+    const struct short_text since = figure_outage(time_minus(panel->now_us, own->changed_us));
     if (!own->started)
         add_line(panel, STYLE_PLAIN, "not started");
     else if (!own->live || own->paused)

@@ -8,6 +8,7 @@
 #include "core/base/time.h"
 #include "core/tell/view.h"
 #include "core/trace/availability.h"
+#include "core/trace/failovers.h"
 #include "core/trace/header.h"
 #include "core/trace/kinds.h"
 #include "core/trace/state.h"
@@ -22,18 +23,19 @@
 #include "tui/draw/strip.h"
 #include "tui/draw/style.h"
 #include "tui/pages/bars.h"
+#include "tui/pages/figure.h"
 #include "tui/subject_tui.h"
 
 /* That no write is acknowledged comes before who leads, unless several do. */
 static enum style add_headline(const struct view *view, int64_t now_us, struct text *out) {
     const int64_t stopped_us = writes_stopped_us(&system_state(view->state)->writes, now_us);
     if (stopped_us > 0 && !state_availability(view->state, now_us).are_rivals)
-        text_addf(out, "WRITE OUTAGE\nfor %ld s\n", (long)(stopped_us / US_PER_S));
+        text_addf(out, "WRITE OUTAGE\nfor %s\n", figure_outage(stopped_us).data);
 
     const struct app *app = &system_state(view->state)->app;
     if (stopped_us == 0 && app->is_down && app->last.behind_us > WRITES_LAG_US &&
         !state_availability(view->state, now_us).are_rivals)
-        text_addf(out, "APP OUTAGE\nfor %ld s\n", (long)(app->last.length_us / US_PER_S));
+        text_addf(out, "APP OUTAGE\nfor %s\n", figure_outage(app->last.length_us).data);
     return STYLE_BAD;
 }
 
@@ -56,8 +58,11 @@ static void add_app_status(const struct app_evidence *seen, struct strip *strip)
 /* Adds the counts of writes and stale reads, and for how long no write was acknowledged. */
 static void add_status(const struct view *view, int64_t now_us, struct strip *strip) {
     const struct system_state *own = system_state(view->state);
+    /* The hint matters most while the user waits for a failover. */
+    const bool is_waiting = failovers_due_us(&view->state->availability.failovers) != TIME_PAST;
     if (system_setup(&view->header)->has_slow_timeouts)
-        strip_add(strip, 12, STYLE_DIM, "--timeouts short is faster");
+        strip_add(strip, is_waiting && view->violations == 0 ? 15 : 12, STYLE_DIM,
+                  "--timeouts short is faster");
     if (own->app.is_down)
         add_app_status(&own->app.last.evidence, strip);
     if (!own->has_clients)
@@ -65,7 +70,7 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
 
     const int64_t stopped_us = writes_stopped_us(&own->writes, now_us);
     if (stopped_us > 0)
-        strip_add(strip, 17, STYLE_BAD, "write outage for %ld s", (long)(stopped_us / US_PER_S));
+        strip_add(strip, 17, STYLE_BAD, "write outage for %s", figure_outage(stopped_us).data);
 
     /* Lost writes outrank the verdict (13 or 15); a count without losses gives way to a violation.
      */
