@@ -1,4 +1,4 @@
-# A broken rule: a revived node votes too early, and two nodes lead
+# A broken rule: a node votes too early, and two lead
 nodes 3
 quorum majority
 hop 40ms

@@ -1,4 +1,4 @@
-# A slow clock causes a split brain, and fencing saves the data
+# A slow clock causes a split brain; fencing saves the data
 nodes 3
 quorum majority
 hop 40ms

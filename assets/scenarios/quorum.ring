@@ -1,4 +1,4 @@
-# How many votes a leader needs, and why an even split elects nobody
+# How many votes a leader needs, and why
 nodes 4
 quorum majority
 hop 40ms

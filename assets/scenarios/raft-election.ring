@@ -1,4 +1,4 @@
-# Raft: random timeouts, a split vote, an old leader that cannot commit
+# Raft: random timeouts, a split vote, an old leader
 nodes 3
 program raft
 engine sim

@@ -1,4 +1,4 @@
-# How a ring elects: five nodes start at once, and one is chosen
+# How a ring elects one of five candidates
 nodes 5
 quorum majority
 hop 60ms

@@ -1,4 +1,4 @@
-# The textbook ring election has a split brain after a partition
+# The textbook ring election has a split brain
 nodes 5
 quorum none
 hop 20ms

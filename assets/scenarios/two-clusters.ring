@@ -1,4 +1,4 @@
-# One partition in two clusters: with a quorum and without one
+# One partition in two clusters, with and without a quorum
 nodes 5
 quorum majority
 hop 40ms

@@ -49,6 +49,7 @@ enum tui_phrase {
 struct node_look {
     enum node_status status;
     struct look look;
+    bool is_leaderless;   /* it runs, but neither leads nor has a working leader */
     const char *role;     /* a word for it; NULL: the usual one */
     const char *log_name; /* what its output is called; NULL: it is only its stderr */
 };

@@ -1,8 +1,10 @@
 /* What the dashboard can look like. */
 #pragma once
 
-/* The themes: symbol, name.  Their colours are in tui/draw/theme.c. */
+/* The themes: symbol, name.  Their colours are in tui/draw/style.h.  The default is NEUTRAL,
+ * which is readable on both dark and light backgrounds. */
 #define THEMES(X)                                                                                  \
+    X(NEUTRAL, "neutral")                                                                          \
     X(DARK, "dark")                                                                                \
     X(LIGHT, "light")                                                                              \
     X(CONTRAST, "contrast")                                                                        \

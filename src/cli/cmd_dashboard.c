@@ -52,7 +52,7 @@ static const struct option_row screen_options[] = {
       .type = TAKES_SIZE },
     { "no-color", "", .help = "use no colours (as with NO_COLOR)" },
     { "ascii", "", .help = "draw with ASCII only" },
-    { "theme", "NAME", NULL, TAKES_WORD, .words = theme_names, .preset = "dark" },
+    { "theme", "NAME", NULL, TAKES_WORD, .words = theme_names, .preset = "neutral" },
     { 0 },
 };
 

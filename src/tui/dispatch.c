@@ -3,10 +3,13 @@
 
 #include <string.h>
 
+#include "core/base/node.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/player.h"
+#include "runtime/threads/sys.h"
+#include "tui/draw/ansi.h"
 #include "tui/draw/cells.h"
 #include "tui/keys/key_navigation.h"
 #include "tui/model/act.h"
@@ -163,17 +166,14 @@ static void click_at(struct dashboard *d, int row, int col) {
         press_key(d, keymap_find(d, code), code);
 }
 
-/* Returns whether the key is one for a fault or a repair, and the page on top makes way for it.
- * The partition dialog uses the letters a to j for nodes, but only as far as there are nodes. */
+/* Returns whether the key is one for a fault or a repair, and the page on top makes way for it. */
 static bool passes_through(const struct dashboard *d, int code) {
     const struct page *top = page_on_top(d);
     const struct key *below = keymap_find_on(d, page_full(d), KEYS_OWN_AND_SHARED, code);
     if (!top->yields_to_faults || below == NULL || (below->flags & KEY_ACTS) == 0)
         return false;
 
-    const bool names_no_node = code >= 'a' + d->view->nodes && code <= 'j';
-    return keymap_find_on(d, top, KEYS_OWN, code) == NULL ||
-           (top->kind == PAGE_DIALOG && names_no_node);
+    return keymap_find_on(d, top, KEYS_OWN, code) == NULL;
 }
 
 void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
@@ -188,6 +188,9 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     d->changed = true;
     if (paste_takes(d, code))
         return;
+    if (d->cast != NULL && code != CODE_RESIZE && code != CODE_MOUSE &&
+        page_on_top(d)->kind != PAGE_INPUT)
+        ansi_cast_marker(d->cast, code_name(code).data, clock_now_us());
 
     if (code == CODE_ESC && d->on_top_count == 0 && pending_cancel(d))
         return;
@@ -205,8 +208,12 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     } else if (key != NULL) {
         press_key(d, key, code);
     } else if (!input_type(d, code) && is_text(code)) {
+        const int node = code - (code >= 'a' ? 'a' : 'A');
         if (keymap_find_on(d, page_full(d), KEYS_OWN_AND_SHARED, code) != NULL)
             answer_refuse(d, "%s does nothing here: Esc first", code_name(code).data);
+        else if (d->on_top_count == 0 && node >= 0 && node < d->view->nodes)
+            answer_refuse(d, "this key does nothing; %c selects node %s",
+                          key_of_node((uint8_t)node), node_name((uint8_t)node));
         else
             answer_refuse(d, "this key does nothing; ? lists the keys");
     }

@@ -52,7 +52,6 @@ enum {
 enum { KEYS_PER_TURN = 512 };
 
 static struct {
-    struct cast *cast;  /* NULL: nothing is recorded */
     bool unpainted;     /* the terminal was not ready for the last frame */
     int64_t opening_us; /* see loop_run(); -1 once the recording is there, or after a key */
 } loop;
@@ -126,8 +125,8 @@ static void draw(struct dashboard *d) {
     screen_draw(d);
     loop.unpainted = !display_draw(d->cells, d->theme);
     d->drawn_us = clock_now_us();
-    if (loop.cast != NULL)
-        ansi_cast_frame(loop.cast, d->cells, d->theme, d->drawn_us);
+    if (d->cast != NULL)
+        ansi_cast_frame(d->cast, d->cells, d->theme, d->drawn_us);
 
     d->changed = !caught_up;
 }
@@ -236,7 +235,7 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
 
     /* Later runs keep what the user has switched to. */
     if (next->number == 1) {
-        d->theme = options->has_theme ? options->theme : THEME_DARK;
+        d->theme = options->has_theme ? options->theme : THEME_NEUTRAL;
         if (options->no_color)
             d->theme = THEME_MONO;
         d->theme_chosen = options->has_theme || d->theme == THEME_MONO;
@@ -321,7 +320,7 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
     d->answered_us = d->played_us;
     /* Let the first frame be drawn at once. */
     d->drawn_us = d->real_us - FRAME_MIN_US;
-    loop.cast = cast;
+    d->cast = cast;
     d->changed = true;
     /* Suggest some keys, but only to a person who may act and has no scenario to follow. */
     d->first_start =

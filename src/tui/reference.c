@@ -3,7 +3,6 @@
 
 #include "runtime/io/manual.h"
 #include "tui/pages/pages.h"
-#include "tui/script.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
@@ -26,6 +25,4 @@ void reference_keys(struct manual *out) {
         for (int i = 0; i < count; i++)
             manual_row(out, keys[i]->label, keys[i]->help);
     }
-
-    script_help(out);
 }

@@ -13,12 +13,10 @@
 #include <sys/stat.h>
 
 #include "core/base/error.h"
-#include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "runtime/io/manual.h"
 #include "runtime/io/output.h"
 #include "runtime/io/print.h"
 #include "runtime/session/setup.h"
@@ -30,31 +28,17 @@
 #include "tui/terminal/display.h"
 #include "tui/themes.h"
 
-#define TIMEOUT_S 20
-enum { TEXT_BYTES_MAX = 400, STEPS_PER_TURN = 512 };
+enum { TIMEOUT_S = 20, TEXT_BYTES_MAX = 400, STEPS_PER_TURN = 512 };
 
 #define NOT_SHARED " for itself; name a file, or add --no-terminal"
 
 enum { KEY, TYPE, PASTE, CLICK, WAIT, WAIT_NOT, SLEEP, PASS, SCREEN, RESIZE, TIMEOUT, QUIT, KINDS };
 
-static const struct {
-    const char *word, *syntax, *help;
-} statements[KINDS] = {
-    [KEY] = { "key", "key NAME...", "press keys: k, Enter, Esc, PgUp, F1, ^L, ..." },
-    [TYPE] = { "type", "type TEXT", "press one key for each character; TEXT may be quoted" },
-    [PASTE] = { "paste", "paste \"TEXT\"", "paste text, as a terminal does" },
-    [CLICK] = { "click", "click \"TEXT\"", "click where the text is; or: click ROW COLUMN" },
-    [WAIT] = { "wait", "wait \"TEXT\" [DUR]", "until a line of the screen contains the text" },
-    [WAIT_NOT] = { "wait-not", "wait-not \"TEXT\" [DUR]", "until no line of it does" },
-    [SLEEP] = { "sleep", "sleep DUR", "let this much real time pass" },
-    [PASS] = { "pass", "pass DUR", "let this much of the cluster's time pass" },
-    [SCREEN] = { "screen", "screen FILE",
-                 "write the screen to a new file: a picture (.svg), colours (.ans), else text; - "
-                 "is stdout" },
-    [RESIZE] = { "resize", "resize WxH", "draw at this size; resize own: at the terminal's" },
-    [TIMEOUT] = { "timeout", "timeout DUR",
-                  "of every wait from here on (default " TEXT_OF(TIMEOUT_S) "s)" },
-    [QUIT] = { "quit", "quit", "leave; else the keyboard takes over at the end of the file" },
+/* assets/manual/scripts.md describes them. */
+static const char *const statements[KINDS] = {
+    [KEY] = "key",       [TYPE] = "type",         [PASTE] = "paste",     [CLICK] = "click",
+    [WAIT] = "wait",     [WAIT_NOT] = "wait-not", [SLEEP] = "sleep",     [PASS] = "pass",
+    [SCREEN] = "screen", [RESIZE] = "resize",     [TIMEOUT] = "timeout", [QUIT] = "quit",
 };
 
 /* The lines are read twice: to check them all, and then one by one as they are played. */
@@ -79,12 +63,6 @@ static struct script_step {
     int64_t real_us, cluster_us; /* when it began */
 } step;
 static int codes[SCRIPT_BYTES_MAX / 2]; /* a key's name and a blank are at least two bytes */
-
-void script_help(struct manual *out) {
-    manual_head(out, "FILE of --keys, one statement per line, # starts a comment");
-    for (int i = 0; i < KINDS; i++)
-        manual_row(out, statements[i].syntax, statements[i].help);
-}
 
 /* ---- parsing ---- */
 
@@ -177,7 +155,7 @@ static bool read_statement(struct reader *in) {
     int64_t row = 0, col = 0;
     /* Try each statement's word in turn; if none matches, `kind` ends as KINDS. */
     step = (struct script_step){ 0, reader_column(in), .timeout_us = script.timeout_us };
-    while (step.kind < KINDS && !reader_word(in, statements[step.kind].word))
+    while (step.kind < KINDS && !reader_word(in, statements[step.kind]))
         step.kind++;
 
     switch (step.kind) {

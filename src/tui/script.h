@@ -5,7 +5,6 @@
 #include <sys/stat.h>
 
 #include "core/base/reader.h"
-#include "runtime/io/manual.h"
 #include "tui/model/dashboard.h"
 
 #pragma once
@@ -23,5 +22,3 @@ int script_load(const char *path, bool has_terminal, char bytes[SCRIPT_BYTES_MAX
 void script_play(struct dashboard *d);
 /* Prints why the script has failed, if it has.  Call it once the terminal is restored. */
 void script_report(const struct dashboard *d);
-/* Lists the statements of a script. */
-void script_help(struct manual *out);

@@ -236,7 +236,7 @@ static bool is_listed(const struct dashboard *d, const struct key *key) {
         return false;
     /* Digits select a node as a click does, and input_keys edit a line
      * of text. */
-    if (strcmp(key->label, "1-9 0") == 0 || key == &input_keys[0] || key == &input_keys[1])
+    if (text_starts(key->label, "1-9") || key == &input_keys[0] || key == &input_keys[1])
         return false;
 
     return keymap_if_useful(d, key) != CODE_NONE;
@@ -279,12 +279,9 @@ void buttons_write(struct dashboard *d, struct writer *json) {
 
         writer_begin(json, NULL, '[');
 
-        /* The keys in its label, as names between blanks.  Two labels are not such names: "1-9"
-         * chooses a group of a partition, of which three are offered, and "arrows" has its keys in
+        /* The keys in its label, as names between blanks.  The label "arrows" has its keys in
          * `also`. */
         const char *at = keys[i]->label;
-        if (strcmp(at, "1-9") == 0)
-            at = "1 2 3";
         if (strcmp(at, "arrows") == 0)
             at = keys[i]->also;
 

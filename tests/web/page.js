@@ -85,18 +85,18 @@ await claims({
     await shows(page, 'explain why this happened');
     await page.keyboard.press('Enter');
     await page.keyboard.press('Tab');
-    await shows(page, '▸B');
+    await shows(page, '▸2 B');
     await page.keyboard.press('Shift+Tab');
     assert.equal(await focused(page), 'more');
     await page.getByText('C', { exact: true }).click();
-    await shows(page, '▸C');
+    await shows(page, '▸3 C');
   },
 
   async 'a phone shows a ring that can be read, and fingers partition it, go back and ask why'() {
     const page = await led(FAST, PHONE);
     const places = () => page.locator('#steady button').evaluateAll(
       buttons => buttons.map(button => button.getBoundingClientRect().toJSON()));
-    await shows(page, /╭ E ● follower ─+╮ +╭ B/);
+    await shows(page, /╭ 5 E ● follower ─+╮ +╭ 2 B/);
     const before = await places();
     assert.ok(before.length === 4 && before.every(box => box.width >= 44 && box.height >= 44));
     assert.ok(await page.$eval('#screen', it => parseFloat(getComputedStyle(it).fontSize)) > 12.5);
@@ -143,7 +143,7 @@ await claims({
     await tap(page, 'kill leader');
     await shows(page, '★ B leads');
     await page.getByText('C', { exact: true }).tap();
-    await shows(page, '▸C');
+    await shows(page, '▸3 C');
     await shows(page, /^kill leader\s+partition\s+revive\s+why\?$/, '#steady');
     assert.doesNotMatch(await text(page), /\br revives/);
     await tap(page, 'more');

@@ -15,6 +15,7 @@ struct completion_words {
     int count;
     const char *word[COMPLETION_WORDS_MAX]; /* in static storage, or in `own` */
     char hint[STATEMENT_MESSAGE_BYTES];     /* what is expected there; may be "" */
+    bool accepts_value;                     /* a number or a text would fit there, too */
     OWN_ROOM(2048);                         /* for the words of completion_offer_own() */
 };
 

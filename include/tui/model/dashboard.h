@@ -9,6 +9,7 @@
 #include <stdint.h>
 #include <sys/stat.h>
 
+#include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/scenario/player.h"
 #include "core/scenario/scenario.h"
@@ -37,6 +38,7 @@ enum { ON_TOP_MAX = 4 };
 #define HOME_PAGE_NAME "dashboard"
 
 /* The model only holds these for the layers above it. */
+struct cast;
 struct cells;
 struct page;
 struct page_set;
@@ -93,6 +95,10 @@ struct dashboard {
 
     /* ---- the screen; times are real time */
     struct cells *cells; /* owned; as drawn last */
+    struct cast *cast;   /* borrowed; NULL: the screen is not recorded */
+    struct {
+        int row, col;
+    } panel_at[NODES_MAX]; /* where the main page last drew each node */
     int rows, cols;
     bool ascii;
     bool too_small;    /* the last frame could not show the ring */

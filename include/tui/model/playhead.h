@@ -11,6 +11,7 @@
 #include "core/tell/view.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
+#include "core/trace/summary.h"
 #include "runtime/session/history.h"
 #include "runtime/session/session.h"
 
@@ -28,14 +29,21 @@ enum mark {
 
 enum { MARKS_BINS = 2048, MARKS_BIN_US = 5000 };
 
-/* Marks in bins of time.  When the bins are full, their length doubles. */
+/* Of several in one place, the last is drawn. */
+enum health { HEALTH_OK, HEALTH_OUTAGE, HEALTH_SPLIT_BRAIN };
+
+/* Marks and health in bins of time.  When the bins are full, their length doubles. */
 struct marks {
+    struct summary_intervals intervals; /* first, so that its callback finds the rest */
     int64_t bin_us;
-    uint8_t kinds[MARKS_BINS]; /* a bit for each enum mark */
+    uint8_t kinds[MARKS_BINS];  /* a bit for each enum mark */
+    uint8_t health[MARKS_BINS]; /* enum health */
 };
 
 /* The first kind in the bins that begin in [from_us, to_us); MARK_COUNT: none. */
 enum mark playhead_find_mark(const struct marks *self, int64_t from_us, int64_t to_us);
+/* The worst health in the bins that begin in [from_us, to_us), or else in the one around it. */
+enum health playhead_find_health(const struct marks *self, int64_t from_us, int64_t to_us);
 
 struct playhead {
     struct event_sink sink;
@@ -66,6 +74,9 @@ void playhead_close(struct playhead *self);
 /* Appends an event.  If the history drops the moment that is shown, the playhead moves to the
  * oldest one that is left. */
 void playhead_add(struct playhead *self, const struct event *event);
+/* Copies the marks to *out, and adds the outages and split brains up to now_us that are not final
+ * yet. */
+void playhead_marks_until(const struct playhead *self, int64_t now_us, struct marks *out);
 /* Adds the session's events from now on. */
 void playhead_follow(struct playhead *self, struct session *session);
 

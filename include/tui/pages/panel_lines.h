@@ -49,3 +49,5 @@ struct panel panel_of(const struct scene *scene, uint8_t node, int cols);
 /* Returns the style for the age of the last heartbeat: a warning if a node that waits for the next
  * one has waited too long. */
 enum style panel_heartbeat_style(const struct panel *panel, int64_t age_us);
+/* Returns the short label of a heartbeat: "♥", or "hb" in ASCII. */
+const char *panel_heart(const struct panel *panel);

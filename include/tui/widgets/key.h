@@ -13,10 +13,12 @@ enum { KEYS_MAX = 128, KEY_CODES_MAX = 128 };
 typedef void key_function(struct dashboard *d);
 
 enum key_flags {
-    KEY_ACTS = 1 << 0,   /* changes the cluster: act_prepare() comes first */
-    KEY_PINNED = 1 << 1, /* stays in the footer however narrow the screen is */
-    KEY_LEAVES = 1 << 2, /* returns to the shell: exists only if display_can_quit() */
-    KEY_WRITES = 1 << 3, /* may write a file: a scenario cannot make Enter press it */
+    KEY_ACTS = 1 << 0,       /* changes the cluster: act_prepare() comes first */
+    KEY_PINNED = 1 << 1,     /* a narrow footer drops other keys first */
+    KEY_LEAVES = 1 << 2,     /* returns to the shell: exists only if display_can_quit() */
+    KEY_WRITES = 1 << 3,     /* may write a file: a scenario cannot make Enter press it */
+    KEY_ESSENTIAL = 1 << 4,  /* always in the footer of the main page, if the user may act */
+    KEY_NAMES_NODE = 1 << 5, /* the footer adds the selected node to its word */
 };
 
 /* When a key works, or is shown in the footer. */
@@ -62,6 +64,8 @@ struct key {
 int key_codes(const struct key *key, int out[KEY_CODES_MAX]);
 /* Lines that d->key scrolls or moves a cursor; negative: up. */
 int key_lines(const struct dashboard *d);
-/* Changes *node as d->key asks: to the node of a digit or letter, or to the next or previous one.
+/* Returns the digit that selects a node: '1' to '9', and '0' for the tenth. */
+int key_of_node(uint8_t node);
+/* Changes *node as d->key asks: to the node of a digit, or to the next or previous one.
  * False: there is no such node, and the answer says so. */
 bool key_to_node(struct dashboard *d, uint8_t *node);

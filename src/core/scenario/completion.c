@@ -66,6 +66,7 @@ void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_
         return;
 
     for (int i = 0; i < in.wanted_count; i++) {
+        out->accepts_value |= in.wanted[i].kind == WANT_VALUE;
         if (in.wanted[i].kind == WANT_WORD)
             completion_offer(out, in.wanted[i].words, text, cursor);
         for (uint8_t node = 0; node < in.nodes && in.wanted[i].kind == WANT_NODE; node++) {

@@ -49,7 +49,7 @@ static const struct fault_form common[] = {
       .companion_weight = { 2, 2 } },
     { "cut-link", "cut {from} {to}", "heal", .family = FAMILY_LINK,
       .traits = TRAIT_UNAIMED | TRAIT_MAY_LAST, .turn_weight = { 5, 1 },
-      .meaning = "one link fails; type its other end, or > and that for one way",
+      .meaning = "one link fails: cut A B, or cut A > B for one direction",
       .offer = "cut {target} " },
     { "cut-one-way", "cut {from} > {to}", "heal", .family = FAMILY_LINK,
       .traits = TRAIT_UNAIMED | TRAIT_MAY_LAST | TRAIT_ONE_WAY, .turn_weight = { 1, 1 } },

@@ -162,7 +162,8 @@ static void update_screen(struct cast *self, const struct cells *cells, struct t
     }
 }
 
-/* Writes one event of an asciicast: `kind` is 'o' for output, or 'r' for a new size. */
+/* Writes one event of an asciicast: `kind` is 'o' for output, 'r' for a size, or 'm' for a marker.
+ */
 static void write_event(const struct cast *self, int64_t now_us, char kind, const char *data) {
     const long long us = now_us - self->start_us;
     /* A JSON array: seconds since the first frame, the kind, and the data as a quoted string. */
@@ -196,4 +197,9 @@ void ansi_cast_frame(struct cast *self, const struct cells *cells, enum theme th
         write_event(self, now_us, 'o', text.data);
     fflush(self->file);
     output_note(self->file);
+}
+
+void ansi_cast_marker(const struct cast *self, const char *label, int64_t now_us) {
+    if (self->rows > 0)
+        write_event(self, now_us, 'm', label);
 }

@@ -29,3 +29,5 @@ struct cast {
 /* Records what has changed.  `now_us` never decreases. */
 void ansi_cast_frame(struct cast *self, const struct cells *cells, enum theme theme,
                      int64_t now_us);
+/* Records a marker with this label.  Does nothing before the first frame. */
+void ansi_cast_marker(const struct cast *self, const char *label, int64_t now_us);

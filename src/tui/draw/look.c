@@ -36,7 +36,7 @@ struct glyph look_of_event(const struct event *event) {
         [EVENT_RESUME] = { STYLE_GOOD, "●", 8, "resumes" },
         [EVENT_LEASE] = { STYLE_LEADER, "★", 7, NULL },
         [EVENT_ROLE] = { STYLE_FOLLOWER, "●", 5, NULL },
-        [EVENT_PRE_VOTE] = { STYLE_PRE_CANDIDATE, "▲", 4, NULL },
+        [EVENT_PRE_VOTE] = { STYLE_PRE_CANDIDATE, "◇", 4, NULL },
         [EVENT_VOTE] = { STYLE_GOOD, "✓", 3, NULL },
         [EVENT_RELEASE] = { STYLE_FOLLOWER, "○", 3, "free" },
         [EVENT_SKIP] = { STYLE_WARN, "→", 2, NULL },

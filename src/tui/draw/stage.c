@@ -19,6 +19,7 @@ enum {
     QUOTE_PANEL_COLS = 25, /* these hold "Node A is the leader." in a third line */
     QUOTE_PANEL_ROWS = 5,
     LINK_COLS_MIN = 8, /* between two panels in one row */
+    LINK_ROWS_MIN = 2, /* between two panels in one column */
     WIDE_NODES = 6,    /* from here on the top row may have three panels */
 
     /* The slim shape is for phones.  Its ring runs near the edges, to leave space for texts. */
@@ -48,22 +49,22 @@ struct stage_shape {
     int spare; /* rows that the last gap has in addition */
 };
 
-/* Gives a narrow ring of up to five nodes a third line in each panel, if the stage can hold that.
- * The top and bottom panels stand between the columns of the side panels, so one row of gap is
- * enough there.  The link between two panels on the same side needs two.  Returns whether it did.
- */
+/* Widens the panels of a narrow ring of up to five nodes, and gives them a third line if the stage
+ * can hold that.  The top and bottom panels stand between the columns of the side panels, so they
+ * need no gap.  Returns whether the panels got the line. */
 static bool make_space_for_quotes(uint8_t nodes, int cols, int rows, struct stage_shape *shape) {
     const int gaps = rows - shape->tiers * QUOTE_PANEL_ROWS;
     const bool has_texts = cols - 2 * QUOTE_PANEL_COLS - 2 >= SHORT_STORY_COLS;
     if (nodes >= WIDE_NODES || shape->cols >= TALL_PANEL_COLS || !has_texts)
         return false;
-    if (gaps < (shape->tiers == 2 ? QUOTE_PANEL_ROWS + STORY_ROWS_MIN : 3))
-        return false;
 
     shape->cols = shape->cols > QUOTE_PANEL_COLS ? shape->cols : QUOTE_PANEL_COLS;
+    if (gaps < (shape->tiers == 2 ? HEADLINE_LINES + 1 + STORY_ROWS_MIN : LINK_ROWS_MIN))
+        return false;
+
     shape->rows = QUOTE_PANEL_ROWS;
-    shape->gap = gaps / (shape->tiers - 1);
-    shape->spare = gaps % (shape->tiers - 1);
+    shape->gap = shape->side > 1 && gaps == LINK_ROWS_MIN ? 0 : gaps / (shape->tiers - 1);
+    shape->spare = gaps - shape->gap * (shape->tiers - 1);
     return true;
 }
 
@@ -95,10 +96,12 @@ static bool shape_fits(uint8_t nodes, int full_rows, int cols, int rows, bool wi
     if (out->slim && rows >= out->tiers * full_rows + (out->tiers - 1) * SLIM_TALL_GAP)
         out->rows = full_rows;
 
-    /* Lower the panels until the gap is nearly as high as a panel, or SLIM_GAP_MIN if slim. */
+    /* Lower the panels until the gap is nearly as high as a panel, or SLIM_GAP_MIN if slim.
+     * The second line, with the lease, is worth the shortest links. */
     for (; out->rows >= PANEL_ROWS_MIN; out->rows--) {
         out->gap = (rows - out->tiers * out->rows) / (out->tiers - 1);
-        if (out->gap >= (out->slim ? SLIM_GAP_MIN : out->rows - 1))
+        const int gap_min = out->rows > NARROW_PANEL_ROWS_MAX ? out->rows - 1 : LINK_ROWS_MIN;
+        if (out->gap >= (out->slim ? SLIM_GAP_MIN : gap_min))
             return true;
     }
 

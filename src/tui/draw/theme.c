@@ -40,6 +40,10 @@ struct theme_look theme_look(enum theme theme, enum depth depth, enum style styl
     const bool light = is_light(theme);
     if (depth == DEPTH_MONO || theme == THEME_MONO)
         return (struct theme_look){ NONE, NONE, looks[style].mono };
+    /* Terminals brighten bold colours, so some of those are readable on one background only. */
+    if (depth == DEPTH_8 && theme == THEME_NEUTRAL && looks[style].few == THEME_BOLD &&
+        looks[style].colour[0] != looks[style].colour[1])
+        return (struct theme_look){ NONE, NONE, THEME_BOLD };
     /* colour[0] is for dark themes, and colour[1] for light ones. */
     if (depth == DEPTH_8)
         return (struct theme_look){ looks[style].colour[light], NONE, looks[style].few };
@@ -80,8 +84,8 @@ char theme_ascii(uint32_t rune) {
         const uint32_t *glyphs;
         const char *ascii;
     } table[] = {
-        { U"★☆◆▲●✖‖■", "*%+^oX=#" },             /* states of nodes */
-        { U"◇◉♥•○✂✗∅✓", "&@@o.xX/+" },           /* messages, votes, verdicts */
+        { U"★☆◆●✖‖■", "*%+oX=#" },               /* states of nodes */
+        { U"◇◉♥•○✂✗∅✓", "&V@o.xX/+" },           /* messages, votes, verdicts */
         { U"━╸╌█░┊", "##.#%:" },                 /* bars */
         { U"─│╭╮╯╰┼╪┃═┏┓┗┛", "-|++++++#=####" }, /* lines */
         { U"←↑→↓▸◂·–…×»", "<^>v><.-~x>" },       /* arrows, punctuation */

@@ -1,6 +1,11 @@
 /* The keys that select a node, open and close pages, and leave. */
 #include "tui/keys/key_navigation.h"
 
+#include <limits.h>
+#include <stdlib.h>
+
+#include "core/base/node.h"
+#include "tui/draw/cells.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/terminal/codes.h"
@@ -8,8 +13,36 @@
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 
+/* Selects the panel in a direction, given as a unit vector: of those most in line with the selected
+ * panel, the nearest. */
+static void select_towards(struct dashboard *d, int down, int right) {
+    const uint8_t from = d->selected;
+    int least = INT_MAX;
+
+    for (uint8_t node = 0; node < d->view->nodes; node++) {
+        const int rows = d->panel_at[node].row - d->panel_at[from].row;
+        const int cols = d->panel_at[node].col - d->panel_at[from].col;
+        const int ahead = rows * down + cols * right;
+        /* The column of a centred panel is rounded down; the 1 lets the right side win a tie. */
+        const int aside = abs(down != 0 ? cols - 1 : rows);
+        const int cost = aside * CELLS_COLS_MAX + ahead;
+        if (ahead > 0 && cost < least) {
+            least = cost;
+            d->selected = node;
+        }
+    }
+
+    if (d->selected == from)
+        answer_refuse(d, "no node in that direction; Tab selects the next one");
+}
+
 void key_select(struct dashboard *d) {
-    key_to_node(d, &d->selected);
+    const int down = (d->key == CODE_DOWN) - (d->key == CODE_UP);
+    const int right = (d->key == CODE_RIGHT) - (d->key == CODE_LEFT);
+    if (dashboard_is_home(d) && (down != 0 || right != 0))
+        select_towards(d, down, right);
+    else
+        key_to_node(d, &d->selected);
 }
 
 void key_page(struct dashboard *d) {

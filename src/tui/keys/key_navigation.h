@@ -3,7 +3,8 @@
 
 #include "tui/model/dashboard.h"
 
-/* Selects the node of a digit, or the next or previous one (Tab, S-Tab, arrows). */
+/* Selects the node of a digit, the next or previous one (Tab, S-Tab), or the one that an arrow
+ * points to. */
 void key_select(struct dashboard *d);
 /* Opens the page whose key this is; on that page itself, returns home. */
 void key_page(struct dashboard *d);

@@ -69,7 +69,7 @@ bool config_parse(const char *line, size_t length, struct choices *out,
 void config_read(struct tui_options *options, char wrong[ANSWER_BYTES]) {
     struct small_file file;
     struct text message = text_in(wrong, ANSWER_BYTES);
-    struct choices choices = { .theme = THEME_DARK };
+    struct choices choices = { .theme = THEME_NEUTRAL };
     small_file_find(&file, "XDG_CONFIG_HOME", "/.config", "config");
     const char *unreadable = small_file_read(&file), *at = file.bytes;
     if (unreadable != NULL)
@@ -83,7 +83,7 @@ void config_read(struct tui_options *options, char wrong[ANSWER_BYTES]) {
     }
 
     /* The default theme does not count as a choice.  A speed of 0 is automatic. */
-    if (!options->has_theme && choices.theme != THEME_DARK) { /* else the display's applies */
+    if (!options->has_theme && choices.theme != THEME_NEUTRAL) { /* else the display's applies */
         options->has_theme = true;
         options->theme = choices.theme;
     }

@@ -14,6 +14,8 @@
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/summary.h"
 #include "runtime/session/history.h"
 #include "runtime/session/session.h"
 
@@ -70,9 +72,45 @@ enum mark playhead_find_mark(const struct marks *self, int64_t from_us, int64_t 
     return kind;
 }
 
+static uint8_t worse_health(uint8_t a, uint8_t b) {
+    return a > b ? a : b;
+}
+
+enum health playhead_find_health(const struct marks *self, int64_t from_us, int64_t to_us) {
+    uint8_t worst = HEALTH_OK;
+    const int64_t first = bin_from(self, from_us), end = bin_from(self, to_us);
+    for (int64_t bin = first < end ? first : from_us / self->bin_us; bin < end; bin++)
+        worst = worse_health(worst, self->health[bin]);
+    return (enum health)worst;
+}
+
+/* Merges the bins in pairs until one of them holds t_us. */
+static void extend_bins(struct marks *self, int64_t t_us) {
+    for (; t_us / self->bin_us >= MARKS_BINS; self->bin_us *= 2) {
+        for (size_t i = 0; i < MARKS_BINS / 2; i++) {
+            self->kinds[i] = self->kinds[2 * i] | self->kinds[2 * i + 1];
+            self->health[i] = worse_health(self->health[2 * i], self->health[2 * i + 1]);
+        }
+        memset(self->kinds + MARKS_BINS / 2, 0, MARKS_BINS / 2);
+        memset(self->health + MARKS_BINS / 2, HEALTH_OK, MARKS_BINS / 2);
+    }
+}
+
+static void on_interval(struct summary_intervals *intervals,
+                        const struct summary_interval *interval) {
+    struct marks *self = (struct marks *)intervals;
+    const uint8_t health =
+        interval->number == SUMMARY_DOWNTIME ? HEALTH_OUTAGE : HEALTH_SPLIT_BRAIN;
+    extend_bins(self, interval->until_us);
+
+    const int64_t end = bin_from(self, interval->until_us);
+    for (int64_t bin = time_max(interval->from_us, 0) / self->bin_us; bin < end; bin++)
+        self->health[bin] = worse_health(self->health[bin], health);
+}
+
 bool playhead_open(struct playhead *self, const struct trace_header *header, bool recorded) {
     *self = (struct playhead){ .header = header,
-                               .marks.bin_us = MARKS_BIN_US,
+                               .marks = { .intervals.put = on_interval, .bin_us = MARKS_BIN_US },
                                .recorded = recorded,
                                .past = recorded,
                                .bad = SIZE_MAX };
@@ -87,6 +125,8 @@ void playhead_add(struct playhead *self, const struct event *event) {
     const enum mark kind = mark_of(event);
     if (self->bad == SIZE_MAX && kind == MARK_VIOLATION)
         self->bad = self->history.count;
+    summary_intervals_advance(&self->marks.intervals, history_newest(&self->history)->state,
+                              event->t_us);
     history_add(&self->history, event);
     self->last_us = event->t_us;
 
@@ -97,16 +137,15 @@ void playhead_add(struct playhead *self, const struct event *event) {
     if (kind == MARK_COUNT)
         return;
 
-    struct marks *marks = &self->marks;
+    extend_bins(&self->marks, event->t_us);
+    self->marks.kinds[event->t_us / self->marks.bin_us] |= (uint8_t)(1u << kind);
+}
 
-    /* While the mark lies beyond the last bin, merge the bins in pairs. */
-    for (; event->t_us / marks->bin_us >= MARKS_BINS; marks->bin_us *= 2) {
-        for (size_t i = 0; i < MARKS_BINS / 2; i++)
-            marks->kinds[i] = marks->kinds[2 * i] | marks->kinds[2 * i + 1];
-        memset(marks->kinds + MARKS_BINS / 2, 0, MARKS_BINS / 2);
-    }
-
-    marks->kinds[event->t_us / marks->bin_us] |= (uint8_t)(1u << kind);
+void playhead_marks_until(const struct playhead *self, int64_t now_us, struct marks *out) {
+    const struct state *state = history_newest(&self->history)->state;
+    *out = self->marks;
+    if (state_is_ready(state))
+        summary_intervals_end(&out->intervals, state, time_max(now_us, state->now_us));
 }
 
 static void on_event(struct event_sink *sink, const struct event *event) {

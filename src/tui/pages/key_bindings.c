@@ -25,7 +25,6 @@ static void toggle_worlds(struct dashboard *d) {
 const struct key key_bindings_full[] = {
     /* what repairs the cluster or lets time go on comes even before a page's own keys */
     { "h", key_heal, "heal", "heal the network", .rank = -1, KEY_ACTS, IF_CUT },
-    { "r", key_revive, "revive", "revive a node", .rank = -1, KEY_ACTS | KEY_PINNED, IF_ANY_DOWN },
     { "s", key_kill_or_pause, "resume", .rank = -1, KEY_ACTS, IF_NODE_PAUSED },
     { "Space", key_pause, "start clock", .rank = -1, .when = IF_CAN_RESUME },
     { "Space", key_pause, "play", .rank = -1, .when = IF_PAST_HELD },
@@ -36,6 +35,10 @@ const struct key key_bindings_full[] = {
     { "n", past_leave, "now", "go to the latest moment", .rank = -1, .when = IF_PAST },
 
     { "K", key_kill_leader, "kill leader", "kill the leader", .rank = 1, KEY_ACTS, IF_LEADER },
+    { "k", key_kill_or_pause, "kill", "kill the selected node", .rank = 1,
+      KEY_ACTS | KEY_ESSENTIAL | KEY_NAMES_NODE, IF_NODE_RUNS },
+    { "r", key_revive, "revive", "revive a node", .rank = 1, KEY_ACTS | KEY_ESSENTIAL | KEY_PINNED,
+      IF_ANY_DOWN },
     { "i", key_isolate, "isolate", "isolate the node, or undo", .rank = 3, KEY_ACTS },
     { "f", menu_faults, "more faults", "list more faults", .rank = 2, KEY_ACTS },
     { "o", key_page, "log", .rank = 2, .when = IF_LOGS },
@@ -44,7 +47,6 @@ const struct key key_bindings_full[] = {
       .works = IF_CAN_RESTART },
     { "Space", key_pause, "stop clock", "stop or start the clock", .rank = 4,
       .when = IF_CAN_PAUSE },
-    { "k", key_kill_or_pause, "kill", "kill the selected node", .rank = 4, KEY_ACTS, IF_NODE_RUNS },
     { "s", key_kill_or_pause, "pause", "pause or resume the node", .rank = 4, KEY_ACTS,
       IF_NODE_RUNS },
     { "z", key_undo, "undo", "undo the last fault", .rank = 5, KEY_ACTS },

@@ -150,15 +150,20 @@ static const struct page *page_below(const struct dashboard *d) {
     return d->on_top_count > 1 ? d->on_top[d->on_top_count - 2] : page_full(d);
 }
 
+static void add_legend(const struct dashboard *d, const char *section, struct sheet *sheet) {
+    struct help_line line;
+    for (const char *at = help_section(d, section); help_next_line(&at, &line);)
+        sheet_add(sheet, line.style, line.label, STYLE_PLAIN, line.text);
+}
+
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     add_keys(d, page_below(d), sheet);
     if (page_below(d) != &main_page)
         return;
 
-    struct help_line line;
     sheet->row++;
-    for (const char *at = help_section(d, "symbols"); help_next_line(&at, &line);)
-        sheet_add(sheet, line.style, line.label, STYLE_PLAIN, line.text);
+    add_legend(d, "symbols", sheet);
+    add_legend(d, "common symbols", sheet);
 }
 
 /* Draws the help over everything but the footer. */

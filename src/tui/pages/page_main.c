@@ -121,7 +121,7 @@ static int draw_invitation(const struct scene *self) {
         { "K", text_temp("kill the %s", subject_phrase(subject, PHRASE_LEADER)) },
         { "r", "revive it" },
         { "p", subject_phrase(subject, PHRASE_PARTITION) },
-        { text_temp("1-%d", clamp(self->view->nodes, 2, 9)), "select a node" },
+        { text_temp("1-%d", clamp(self->view->nodes, 2, 9)), "select; k kills it" },
         { has_logs ? "o" : "C", has_logs ? "read a node's log" : "begin the course" },
         { "?", "help" },
     };
@@ -232,6 +232,16 @@ static void draw_scene(const struct scene *self) {
         panel_draw(self, node);
 }
 
+/* Records where the nodes of the first cluster are, for the arrow keys. */
+static void record_positions(struct dashboard *d, const struct scene *scene) {
+    for (uint8_t node = 0; node < scene->view->nodes; node++) {
+        const struct rect place = scene->stage.fits ? scene->stage.panel[scene_place(scene, node)]
+                                                    : (struct rect){ .row = node };
+        d->panel_at[node].row = place.row;
+        d->panel_at[node].col = place.col;
+    }
+}
+
 /* ---- two worlds ---- */
 
 /* Draws in `row` what became of the write of the imagined client on one side of a partition, in
@@ -279,8 +289,7 @@ static void draw_costs(const struct scene *self, struct rect rect, int clients) 
 
 /* Draws two worlds side by side, or one above the other on a narrow, tall screen.  Each has a
  * row of status above it and its costs below; they also take over the screen's status line. */
-static void draw_worlds(const struct dashboard *d, const struct layout *layout,
-                        struct cells *cells) {
+static void draw_worlds(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     enum { SIDE_BY_SIDE_COLS = 70, NUMBERS_COLS = 76 /* for all four in one row */ };
     /* The + 1 is the status row.  The 5 columns are two margins, and the divider with a blank on
      * each side.  A stacked world needs a row for each node, its status and its costs. */
@@ -308,6 +317,8 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
         const int costs = client_rows + number_rows;
         const struct rect ring = { rect.row + 1, rect.col, rect.rows - 1 - costs, rect.cols };
         scene_compute(&scene, d, world, ring, cells);
+        if (world == RUN_FIRST)
+            record_positions(d, &scene);
         /* The status row takes in the margins, as it keeps its own. */
         status_draw_world(&scene, (struct rect){ rect.row, rect.col - 1, 1, rect.cols + 2 });
         draw_scene(&scene);
@@ -325,19 +336,11 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
 
 /* ---- the page and its keys ---- */
 
-/* Draws the page, with one world or two, after bringing the cursor in the story up to date. */
+/* Draws the page, with one world or two. */
 static void main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    /* In the present, a story goes on under the cursor, and may lose some of its early steps. */
-    struct story_cursor *cursor = &d->story_cursor;
-    if (cursor->picked && !d->playhead->past) {
-        const struct story now = incident_story_of(d, d->view, d->now_us);
-        const uint64_t event = cursor->story.step[cursor->at].first;
-        /* The cursor stays picked only within the same incident, and moves up with its event. */
-        cursor->picked = now.count > cursor->at && now.began_us == cursor->story.began_us;
-        cursor->story = now;
-        while (cursor->at > 0 && now.step[cursor->at].first > event)
-            cursor->at--;
-    }
+    /* A step of the story stays picked only until the user returns to the present. */
+    if (!d->playhead->past)
+        d->story_cursor.picked = false;
 
     if (d->second != NULL) {
         draw_worlds(d, layout, cells);
@@ -348,21 +351,8 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
     /* A margin of one column on each side. */
     const struct rect rect = draw_narrowed(layout->body, layout->body.cols - 2);
     scene_compute(&scene, d, RUN_FIRST, rect, cells);
+    record_positions(d, &scene);
     draw_scene(&scene);
-}
-
-/* Moves the cursor in the story up or down; without a cursor, it picks the last step. */
-static void key_move(struct dashboard *d) {
-    const int from = d->story_cursor.picked ? d->story_cursor.at : incident_story(d).count;
-    incident_pick(d, from + (d->key == '[' ? -1 : 1));
-}
-
-/* Goes to the time of the picked step; if none is picked, it continues the lesson. */
-static void key_go(struct dashboard *d) {
-    if (d->story_cursor.picked)
-        past_go_to(d, d->story_cursor.story.step[d->story_cursor.at].t_us);
-    else
-        course_continue(d);
 }
 
 /* Handles Esc, which leaves one thing at a time: the past, the picked step, the playing
@@ -383,18 +373,13 @@ static bool main_click(struct dashboard *d, struct click click) {
     if (click.on != CLICK_STEP)
         return false;
     incident_pick(d, (int)click.number);
-    key_go(d);
+    if (d->story_cursor.picked)
+        past_go_to(d, d->story_cursor.story.step[d->story_cursor.at].t_us);
     return true;
 }
 
-static bool step_is_picked(const struct dashboard *d) {
-    return d->story_cursor.picked;
-}
-
 static const struct key main_keys[] = {
-    { "Enter", key_go, "go there", .useful = step_is_picked },
     { "Enter", course_continue, "begins the next", .useful = course_waits },
-    { "[ ]", key_move, "story", "pick a step of the story", .rank = 7 },
     { "Esc", key_leave, .help = "leave the past or a lesson", .also = "^G", .rank = 9 },
     { "q", key_quit, "quit", "quit", .rank = 10, KEY_PINNED | KEY_LEAVES },
     { 0 },

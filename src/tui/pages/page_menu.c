@@ -23,6 +23,7 @@
 enum {
     MENU_COLS = 116,
     HELP_COLS_MIN = 24, /* with less space beside the names, only names are listed */
+    NAME_COLS_MIN = 16, /* the column of names shrinks to this, if that shows more help */
     LIST_ROWS_MIN = 2,
     FINGER_ROWS = 3, /* the height of a menu's row on a touch screen */
     SEARCH_COL = 11, /* of the typed text, behind "search /" in the title */
@@ -72,6 +73,11 @@ struct menu_layout {
     int list_rows, detail_rows; /* detail: a line, and the whole help of the row under the cursor */
 };
 
+/* Returns by how many columns a long name pushes its help to the right. */
+static int overhang(const struct menu_layout *layout, const struct menu_row *row) {
+    return clamp(text_columns(row->name) - layout->name_cols, 0, layout->help_cols);
+}
+
 /* Works out the size and place of the menu, its two columns, and the rows of the list and of the
  * detail below it.  A menu that is not searchable is only as high as needed, and centred. */
 static struct menu_layout lay_out(const struct layout *layout) {
@@ -83,8 +89,12 @@ static struct menu_layout lay_out(const struct layout *layout) {
         out.outer.rows = layout->message.row - layout->status.row;
     }
 
+    int longest_help = 0;
     for (int i = 0; i < menu->count; i++) {
-        /* The column of names is as wide as the longest. */
+        if (text_columns(menu->row[i].help) > longest_help)
+            longest_help = text_columns(menu->row[i].help);
+
+        /* The column of names is at most as wide as the longest. */
         const int width = text_columns(menu->row[i].name);
         if (width > out.name_cols)
             out.name_cols = width;
@@ -95,13 +105,18 @@ static struct menu_layout lay_out(const struct layout *layout) {
     if (out.help_cols < HELP_COLS_MIN) {
         out.help_cols = 0;
         out.name_cols = cols - 2;
+    } else if (out.name_cols > NAME_COLS_MIN) {
+        const int moved = clamp(longest_help - out.help_cols, 0, out.name_cols - NAME_COLS_MIN);
+        out.name_cols -= moved;
+        out.help_cols += moved;
     }
 
     /* the detail is as high as the longest help that is cut off in the list */
     for (int i = 0; i < menu->count; i++) {
         const char *help = menu->row[i].help;
-        const int rows =
-            text_columns(help) > out.help_cols ? 1 + draw_wrapped_rows(help, cols - 2) : 0;
+        const int rows = text_columns(help) > out.help_cols - overhang(&out, &menu->row[i])
+                             ? 1 + draw_wrapped_rows(help, cols - 2)
+                             : 0;
         if (menu->row[i].kind == MENU_CHOICE && rows > out.detail_rows)
             out.detail_rows = rows;
     }
@@ -190,9 +205,10 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         const bool choice = row->kind == MENU_CHOICE, here = first + i == menu->at;
         cells_begin(cells, choice ? CLICK_ROW : CLICK_NOTHING, (uint32_t)(first + i));
         /* The name follows a margin of one column, and the help follows 2 blanks later. */
-        draw_text_cut(cells, rect, i, 1, at.name_cols, here ? STYLE_KEY : styles[row->kind],
-                      row->name);
-        draw_text_cut(cells, rect, i, 3 + at.name_cols, at.help_cols,
+        const int pushed = overhang(&at, row);
+        draw_text_cut(cells, rect, i, 1, at.name_cols + pushed,
+                      here ? STYLE_KEY : styles[row->kind], row->name);
+        draw_text_cut(cells, rect, i, 3 + at.name_cols + pushed, at.help_cols - pushed,
                       here ? STYLE_PLAIN : STYLE_DIM, row->help);
         if (here)
             cells_mark(cells, rect, i, 0, rect.cols, true);

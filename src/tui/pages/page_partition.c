@@ -29,7 +29,7 @@
 #include "tui/widgets/page.h"
 #include "tui/widgets/touch.h"
 
-uint8_t partition_group[NODES_MAX];
+static uint8_t partition_group[NODES_MAX]; /* of each node; below NODES_MAX */
 
 /* The groups are still those that the dialog has suggested, and follow the leader. */
 static bool suggested;
@@ -114,7 +114,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
     if (!partition_command(d, &command)) {
         text_add(&statement, "no partition:");
-        text_add(&meaning, "all nodes are in one group; 2 moves the selected one");
+        text_add(&meaning, "all nodes are in one group; a node's digit moves it");
     } else if (waits_for_leader(d)) {
         text_add(&statement, subject_phrase(d->view->header.subject, PHRASE_PARTITION_NEXT));
         text_add(&meaning, touch_is_on() ? "tap \"apply\"" : "p or Enter confirms");
@@ -154,41 +154,48 @@ static bool open_partition(struct dashboard *d) {
     return true;
 }
 
-/* Puts the selected node into the group of the digit that was pressed.  Groups are numbered like
- * nodes, as there are at most as many. */
-static void to_group(struct dashboard *d) {
-    uint8_t number = 0;
-    if (!key_to_node(d, &number)) {
-        answer_refuse(d, "there cannot be more groups than nodes");
-        return;
+/* Returns whether a group has a node other than the selected one. */
+static bool has_other_node(const struct dashboard *d, uint8_t group) {
+    for (uint8_t node = 0; node < d->view->nodes; node++) {
+        if (node != d->selected && partition_group[node] == group)
+            return true;
     }
+    return false;
+}
 
-    partition_group[d->selected] = number;
+/* Puts the selected node into a group of its own. */
+static void to_new_group(struct dashboard *d) {
+    uint8_t group = 0;
+    while (has_other_node(d, group))
+        group++;
+
+    partition_group[d->selected] = group;
     suggested = false;
 }
 
-/* Moves a node to the next group, cycling through those that exist, at least two.  Space moves
- * the selected node; a letter first selects its node. */
+/* Moves a node to the next group, or to a new one if there is no other.  Space moves the selected
+ * node; a digit first selects its node. */
 static void to_next_group(struct dashboard *d) {
-    uint8_t last = 1;
     if (d->key != ' ' && !key_to_node(d, &d->selected))
         return;
 
-    for (uint8_t node = 0; node < d->view->nodes; node++) {
-        if (partition_group[node] > last)
-            last = partition_group[node];
+    for (int step = 1; step < NODES_MAX; step++) {
+        const uint8_t group = (uint8_t)((partition_group[d->selected] + step) % NODES_MAX);
+        if (has_other_node(d, group)) {
+            partition_group[d->selected] = group;
+            suggested = false;
+            return;
+        }
     }
-
-    partition_group[d->selected] = (uint8_t)((partition_group[d->selected] + 1) % (last + 1));
-    suggested = false;
+    to_new_group(d);
 }
 
 static const struct key partition_keys[] = {
     { "Enter", apply, "apply", "apply the partition; so does a second p", .also = "p",
       .flags = KEY_PINNED },
-    { "a-j", to_next_group, "move a node",
-      "move this node into the next group; Space moves the selected one", .also = "Space" },
-    { "1-9", to_group, "group", "move the selected node into this group", .also = "0" },
+    { "1-9", to_next_group, "move a node",
+      "move this node into the next group; Space moves the selected one", .also = "0 Space" },
+    { "n", to_new_group, "new group", .help = "put the selected node into a group of its own" },
     { "Tab S-Tab", key_select, .help = "select another node", "Left Right Up Down" },
     { 0 },
 };
@@ -197,7 +204,8 @@ const struct page partition_page = {
     .title = "Partition",
     .kind = PAGE_DIALOG,
     .yields_to_faults = true,
-    .key = { "p", key_page, "partition", "partition the network", .rank = 1, KEY_ACTS },
+    .key = { "p", key_page, "partition", "partition the network", .rank = 1,
+             KEY_ACTS | KEY_ESSENTIAL },
     .keys = partition_keys,
     .draw = draw,
     .open = open_partition,

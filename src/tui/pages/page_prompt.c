@@ -219,8 +219,8 @@ static void complete_rest(const struct prompt_word *own, const char *rest, size_
 
 /* Finds the words that could be typed at the cursor; out->start becomes the offset in the line
  * of the word that they complete. */
-static void find_candidates(const struct dashboard *d, struct completion_words *out) {
-    const struct line *line = &prompt.line;
+static void find_candidates(const struct dashboard *d, const struct line *line,
+                            struct completion_words *out) {
     const char *text = line->text;
     const size_t cursor = (size_t)line->cursor, begin = strspn(text, " ");
     struct prompt_word own;
@@ -262,6 +262,34 @@ static void find_candidates(const struct dashboard *d, struct completion_words *
     }
 }
 
+/* Replaces each digit that stands where only a node can by that node's name: "kill 3" becomes
+ * "kill C", while "expect term 3" stays. */
+static void resolve_node_digits(const struct dashboard *d, struct line *line) {
+    static const char separators[] = " |>"; /* strchr() also finds the end of the line */
+    struct settings settings;
+    struct statement_error error;
+    if (settings_parse(&settings, line->text, &error))
+        return; /* `drift 5` is a setting */
+
+    for (int at = 1; at < line->length; at++) {
+        uint8_t node = 0;
+        while (node < d->view->nodes && key_of_node(node) != line->text[at])
+            node++;
+        if (node == d->view->nodes || strchr(separators, line->text[at - 1]) == NULL ||
+            strchr(separators, line->text[at + 1]) == NULL)
+            continue;
+
+        struct completion_words candidates;
+        struct line before = *line;
+        before.cursor = at;
+        find_candidates(d, &before, &candidates);
+        for (int i = 0; i < candidates.count && !candidates.accepts_value; i++) {
+            if (text_equal(candidates.word[i], node_name(node)))
+                line->text[at] = node_name(node)[0];
+        }
+    }
+}
+
 /* Clears the error when the line is edited. */
 static void clear_error(struct dashboard *d) {
     (void)d;
@@ -273,7 +301,7 @@ static void clear_error(struct dashboard *d) {
 static void complete(struct dashboard *d) {
     struct line *line = &prompt.line;
     struct completion_words candidates;
-    find_candidates(d, &candidates);
+    find_candidates(d, &prompt.line, &candidates);
     if (candidates.count == 0)
         return;
 
@@ -485,6 +513,7 @@ static bool run_line(struct dashboard *d) {
  * corrected, with the error moved from the answer to the prompt. */
 static void accept(struct dashboard *d) {
     page_close(d);
+    resolve_node_digits(d, &prompt.line);
     if (run_line(d))
         return;
     memcpy(prompt.error, d->answer, sizeof prompt.error);
@@ -523,7 +552,9 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
     struct completion_words candidates;
     struct text hints = text_local(ANSWER_BYTES);
-    find_candidates(d, &candidates);
+    struct line resolved = prompt.line;
+    resolve_node_digits(d, &resolved);
+    find_candidates(d, &resolved, &candidates);
     for (int i = 0; i < candidates.count; i++)
         text_addf(&hints, "%s%s", i > 0 ? "  " : "", candidates.word[i]);
     if (candidates.count == 0)

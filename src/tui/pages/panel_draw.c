@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -24,18 +25,18 @@
 #include "tui/model/dashboard.h"
 #include "tui/pages/bars.h"
 #include "tui/pages/figure.h"
-#include "tui/pages/page_partition.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/panel_lines.h"
 #include "tui/pages/scene.h"
 #include "tui/subject_tui.h"
 #include "tui/terminal/display.h"
+#include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 
 enum {
     BAR_COLS_MIN = 4,
-    LONG_HEAD_COLS = 22,     /* of a panel that holds "A ◇ pre-candidate" between its corners */
-    HEAD_FRAME_COLS = 9,     /* of "╭ D witness ● standby ╮", all but its two words */
+    LONG_HEAD_COLS = 23,     /* of a panel that holds "1 A ◇ pre-candidate" between its corners */
+    HEAD_FRAME_COLS = 9,     /* of "╭ 4 D ● standby╮", all but the role */
     EDGE_HEARTBEAT_COLS = 8, /* that " ♥ 0.2 s " takes from the label of a side */
 };
 
@@ -91,8 +92,8 @@ static int only_line(const struct panel *panel) {
 
 /* ---- the frame ---- */
 
-/* Draws the heading on the top edge of `outer`: "▸A ★ leader ", or "▸A n0 ★ leader " if programs
- * have names of their own.  `frame` is the style of the blanks between the words.
+/* Draws the heading on the top edge of `outer`: "▸1 A ★ leader ", or "▸1 A n0 ★ leader " if
+ * programs have names of their own.  `frame` is the style of the blanks between the words.
  * `is_wide` says that the longest role fits.  Returns the column after the heading. */
 static int put_head(const struct panel *panel, struct rect outer, enum style frame, bool is_wide) {
     const struct scene *scene = panel->scene;
@@ -123,16 +124,24 @@ static int put_head(const struct panel *panel, struct rect outer, enum style fra
     /* A node of another kind has that in the same place, unless its role says the same. */
     const enum kind kind = kinds_of_node(&scene->state->voters.kinds, panel->node);
     if (kind != KIND_MEMBER && !text_equal(role, kind_words[kind]) &&
-        (int)(strlen(kind_words[kind]) + strlen(role)) + HEAD_FRAME_COLS <= outer.cols)
+        (int)(strlen(kind_words[kind]) + 1 + strlen(role)) + HEAD_FRAME_COLS <= outer.cols)
         name = short_format("%s", kind_words[kind]);
 
-    const char *const words[] = { node_name(panel->node), name.data, look.glyph, role };
-    const enum style styles[] = { selected ? STYLE_SELECTED : style, STYLE_DIM, style, style };
-    /* Column 0 is the frame's corner, 1 the cursor's arrow, and 2 the node's letter. */
+    /* A node that only the second cluster has cannot be selected. */
+    const uint8_t partner = scene->in_first[panel->node];
+    const char *digit =
+        partner < scene->d->view->nodes ? text_temp("%c", key_of_node(partner)) : " ";
+    /* A long role takes the place of its glyph. */
+    const char *glyph = text_columns(role) + HEAD_FRAME_COLS <= outer.cols ? look.glyph : "";
+    const char *const words[] = { digit, node_name(panel->node), name.data, glyph, role };
+    const enum style styles[] = { STYLE_KEY, selected ? STYLE_SELECTED : style, STYLE_DIM, style,
+                                  style };
+    /* Column 0 is the frame's corner, 1 the cursor's arrow, 2 the digit and 4 the letter. */
     cells_put(cells, outer, 0, 1, selected ? U'▸' : ' ', selected ? STYLE_KEY : frame);
+    outer.cols--; /* keep the right corner */
 
     int col = 2;
-    for (int i = 0; i < 4; i++) {
+    for (size_t i = 0; i < COUNT_OF(words); i++) {
         if (words[i][0] == '\0')
             continue;
         col += cells_text(cells, outer, 0, col, styles[i], words[i]);
@@ -140,7 +149,7 @@ static int put_head(const struct panel *panel, struct rect outer, enum style fra
     }
 
     if (selected)
-        cells_mark(cells, outer, 0, 2, 1, true);
+        cells_mark(cells, outer, 0, 4, 1, true);
 
     return col;
 }
@@ -169,9 +178,7 @@ static int put_side(const struct panel *panel, struct rect outer, int side, enum
                     int spare_cols) {
     const struct scene *scene = panel->scene;
     if (page_on_top(scene->d) == &partition_page) {
-        /* partition_group[] counts the groups from 0, and the keys from 1. */
-        const char *group =
-            text_temp(" group %u? ", partition_group[scene->in_first[panel->node]] + 1u);
+        const char *group = text_temp(" group %s? ", short_letters(scene->side[side]).data);
         draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, frame, group);
         return text_columns(group);
     }
@@ -221,11 +228,11 @@ static void put_heartbeat_on_edge(const struct panel *panel, struct rect outer, 
     if (scene->view->header.subject->sends_packets)
         return;
 
-    const char *heartbeat = scene->programs ? " ♥ ? " : " no ♥ ";
+    const char *heartbeat = text_temp(scene->programs ? " %s ? " : " no %s ", panel_heart(panel));
     enum style style = STYLE_DIM;
     if (panel->state->heartbeat_us != TIME_PAST) {
         const int64_t age_us = time_minus(scene->now_us, panel->state->heartbeat_us);
-        heartbeat = text_temp(" ♥ %s ", figure_time(age_us).data);
+        heartbeat = text_temp(" %s %s ", panel_heart(panel), figure_time(age_us).data);
         style = panel_heartbeat_style(panel, age_us);
     }
 
@@ -249,7 +256,8 @@ static bool put_clock_on_edge(const struct panel *panel, struct rect outer, int 
 }
 
 /* Chooses the style of the frame: red for one of several leaders (once the cluster has started
- * up), grey for a dead node, the colour of its side in a partition, and else by selection. */
+ * up) and for a down node, amber for a leaderless one, the colour of its side in a partition, and
+ * else by selection. */
 static enum style frame_style(const struct panel *panel, int side) {
     const struct scene *scene = panel->scene;
     const struct node_set leaders = scene->tui->hides_election
@@ -260,6 +268,8 @@ static enum style frame_style(const struct panel *panel, int side) {
         return STYLE_BAD;
     if (panel->status == STATUS_DOWN)
         return STYLE_DOWN;
+    if (subject_node_look(scene->state, panel->node, scene->now_us).is_leaderless)
+        return STYLE_WARN;
     if (scene->sides > 1)
         return (enum style)(STYLE_SIDE_1 + side % 4); /* there are four colours */
 
@@ -312,7 +322,7 @@ void panel_draw(const struct scene *self, uint8_t node) {
 
 /* ---- a node in one row ---- */
 
-enum { HEAD_COLS = 16, GAP_COLS = 2 };
+enum { HEAD_COLS = 17, GAP_COLS = 2 };
 
 /* Returns the first `cols` columns of *rest, and takes them and a gap away from it. */
 static struct rect take_cols(struct rect *rest, int cols, int gap) {
@@ -375,12 +385,13 @@ static void put_row(const struct panel *panel, struct rect rest) {
 }
 
 void panel_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
-    /* The last column is a margin. */
-    const struct rect rest = { rect.row, rect.col + HEAD_COLS, 1, rect.cols - HEAD_COLS - 1 };
+    /* A row has no corners, so those of the heading lie outside it. */
+    const struct rect head = { rect.row, rect.col - 1, 1, rect.cols + 2 };
+    const struct rect rest = { rect.row, rect.col + HEAD_COLS, 1, rect.cols - HEAD_COLS };
     const struct panel panel = panel_of(self, node, rest.cols);
 
     cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
-    put_head(&panel, rect, STYLE_PLAIN, false);
+    put_head(&panel, head, STYLE_PLAIN, false);
     if (self->tui->hides_election)
         put_row_without_election(&panel, rest);
     else

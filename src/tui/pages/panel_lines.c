@@ -25,12 +25,14 @@
 #include "tui/pages/page_output.h"
 #include "tui/pages/scene.h"
 #include "tui/subject_tui.h"
+#include "tui/widgets/key.h"
 #include "tui/widgets/touch.h"
 
 enum {
     QUOTE_COLS = 21, /* for the longest quote in one row, with its quotation marks in the margins */
     SHORT_QUOTE_COLS = 19,
-    OVERDUE_HOPS = 60, /* a program's heartbeat period is unknown */
+    VALUE_GAP_COLS = 2, /* with less, a label and its value read as one phrase */
+    OVERDUE_HOPS = 60,  /* a program's heartbeat period is unknown */
 };
 
 struct panel_line *panel_add(struct panel *panel, enum style style, const char *text) {
@@ -66,9 +68,14 @@ static void add_timer(struct panel *panel, const char *label, enum style style, 
  */
 static void add_longest(struct panel *panel, const char *label, enum style style,
                         const char *const *figures) {
-    while (figures[1] != NULL && text_columns(label) + text_columns(*figures) >= panel->cols)
+    while (figures[1] != NULL &&
+           text_columns(label) + VALUE_GAP_COLS + text_columns(*figures) > panel->cols)
         figures++;
     panel_add_pair(panel, label, style, *figures);
+}
+
+const char *panel_heart(const struct panel *panel) {
+    return panel->scene->d->ascii ? "hb" : "♥";
 }
 
 enum style panel_heartbeat_style(const struct panel *panel, int64_t age_us) {
@@ -83,10 +90,13 @@ enum style panel_heartbeat_style(const struct panel *panel, int64_t age_us) {
 /* Adds a label, and the age of the node's last heartbeat. */
 static void add_heartbeat(struct panel *panel, const char *label) {
     const struct scene *scene = panel->scene;
+    const char *heart = panel_heart(panel);
     if (panel->state->heartbeat_us == TIME_PAST) {
         /* A program may get heartbeats without saying whom it follows. */
-        static const char *const none[] = { "no heartbeat yet", "no ♥ yet", "no ♥", NULL };
-        static const char *const unknown[] = { "heartbeat unknown", "♥ unknown", "♥ ?", NULL };
+        const char *const none[] = { "no heartbeat yet", text_temp("no %s yet", heart),
+                                     text_temp("no %s", heart), NULL };
+        const char *const unknown[] = { "heartbeat unknown", text_temp("%s unknown", heart),
+                                        text_temp("%s ?", heart), NULL };
         add_longest(panel, label, STYLE_DIM, scene->programs ? unknown : none);
         return;
     }
@@ -94,8 +104,9 @@ static void add_heartbeat(struct panel *panel, const char *label) {
     const int64_t age_us = time_minus(scene->now_us, panel->state->heartbeat_us);
     const struct short_text age = figure_time(age_us);
     const char *const figures[] = { text_temp("heartbeat %s ago", age.data),
-                                    text_temp("♥ %s ago", age.data), text_temp("♥ %s", age.data),
-                                    NULL };
+                                    text_temp("heartbeat %s", age.data),
+                                    text_temp("%s %s ago", heart, age.data),
+                                    text_temp("%s %s", heart, age.data), NULL };
     add_longest(panel, label, panel_heartbeat_style(panel, age_us), figures);
 }
 
@@ -155,12 +166,11 @@ static void add_revive(struct panel *panel) {
     if (touch_is_on())
         return;
 
-    /* The keys 1 to 9 select a node, and 0 the tenth. */
     const bool is_next = targets_revive(d) == node;
-    const int key = (node + 1) % 10;
-    const char *keys = text_temp("%d, then r, revives it", key);
+    const int key = key_of_node(node);
+    const char *keys = text_temp("%c, then r, revives it", key);
     if (text_columns(keys) > panel->cols)
-        keys = text_temp("keys: %d r", key);
+        keys = text_temp("keys: %c r", key);
     panel_add(panel, STYLE_DIM, is_next ? "r revives it" : keys);
 }
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/base/node.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/trace/subject.h"
@@ -24,15 +25,49 @@
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
 
+/* The order in which keys get space in the footer. */
+enum footer_priority { FOOTER_ESSENTIAL, FOOTER_PINNED, FOOTER_OTHER, FOOTER_PRIORITIES };
+
+struct footer_item {
+    enum footer_priority priority;
+    int code;         /* that a click presses; CODE_NONE: the key is not shown */
+    enum style style; /* of the label */
+    struct short_text word;
+};
+
+/* Returns how a key appears in the footer.  An essential key that is of no use now is dimmed. */
+static struct footer_item footer_item_of(const struct dashboard *d, const struct key *key) {
+    enum { NODE_NAME_COLS_MIN = 50 }; /* on a narrower screen the name would displace a key */
+    struct footer_item item = { FOOTER_OTHER, CODE_NONE, STYLE_KEY, { "" } };
+    if (key->word == NULL)
+        return item;
+
+    item.code = keymap_if_useful(d, key);
+    item.word = short_format("%s", key->word);
+    if ((key->flags & KEY_NAMES_NODE) != 0 && item.code != CODE_NONE &&
+        d->cols >= NODE_NAME_COLS_MIN)
+        item.word = short_format("%s %s", key->word, node_name(d->selected));
+    if ((key->flags & KEY_PINNED) != 0)
+        item.priority = FOOTER_PINNED;
+
+    if ((key->flags & KEY_ESSENTIAL) != 0 && page_on_top(d) == &main_page &&
+        dashboard_why_not_act(d) == NULL) {
+        item.priority = FOOTER_ESSENTIAL;
+        item.style = item.code != CODE_NONE ? STYLE_KEY : STYLE_DIM;
+        item.code = code_by_name(key->label, strlen(key->label));
+    }
+    return item;
+}
+
 /* Draws a key's label and word in the footer from column `col`, and returns the column after it.
- * A click on it presses `code`, but one on a word of a label like "Up Down" presses that very
+ * A click on it presses its code, but one on a word of a label like "Up Down" presses that very
  * key. */
-static int draw_key(const struct key *key, int code, struct rect rect, int col,
-                    struct cells *cells) {
+static int draw_key(const struct key *key, const struct footer_item *item, struct rect rect,
+                    int col, struct cells *cells) {
     struct rect place = { rect.row, rect.col + col, 1, 0 };
-    cells_begin(cells, CLICK_KEY, (uint32_t)code);
-    col += cells_text(cells, rect, 0, col, STYLE_KEY, key->label) + 1;
-    col += cells_text(cells, rect, 0, col, STYLE_DIM, key->word);
+    cells_begin(cells, CLICK_KEY, (uint32_t)item->code);
+    col += cells_text(cells, rect, 0, col, item->style, key->label) + 1;
+    col += cells_text(cells, rect, 0, col, STYLE_DIM, item->word.data);
     cells_end(cells);
 
     /* `place` steps over the words of the label, each with the blank behind it. */
@@ -48,37 +83,31 @@ static int draw_key(const struct key *key, int code, struct rect rect, int col,
 }
 
 /* Draws the footer: the keys of the page on top that are useful now.  If they do not all fit,
- * the last ones are left out first, but pinned ones after all others. */
+ * the last ones of the lowest priority are left out first. */
 static void draw_footer(const struct dashboard *d, struct rect rect, struct cells *cells) {
-    enum { GAP = 2 };
+    enum { MARGIN = 1, GAP = 2 };
     const struct key *keys[KEYS_MAX];
-    int codes[KEYS_MAX], cols = 0;
+    struct footer_item items[KEYS_MAX];
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
+    for (int i = 0; i < count; i++)
+        items[i] = footer_item_of(d, keys[i]);
 
-    /* Give out the width, first to the pinned keys; a key that is left out gets CODE_NONE. */
-    for (int pinned = 1; pinned >= 0; pinned--) {
-        bool full = cols > rect.cols;
+    int cols = MARGIN - GAP;
+    for (enum footer_priority priority = 0; priority < FOOTER_PRIORITIES; priority++) {
         for (int i = 0; i < count; i++) {
-            const struct key *key = keys[i];
-            if (((key->flags & KEY_PINNED) != 0) != pinned)
-                continue;
-
-            codes[i] = key->word != NULL && !full ? keymap_if_useful(d, key) : CODE_NONE;
-            if (codes[i] == CODE_NONE)
+            if (items[i].priority != priority || items[i].code == CODE_NONE)
                 continue;
 
             /* The 1 is the blank between label and word. */
-            cols += text_columns(key->label) + 1 + text_columns(key->word) + GAP;
-            full = cols > rect.cols;
-            if (full)
-                codes[i] = CODE_NONE;
+            cols += GAP + text_columns(keys[i]->label) + 1 + text_columns(items[i].word.data);
+            if (cols > rect.cols)
+                items[i].code = CODE_NONE;
         }
     }
 
-    /* The footer has a left margin of one column. */
-    for (int i = 0, col = 1; i < count; i++) {
-        if (codes[i] != CODE_NONE)
-            col = draw_key(keys[i], codes[i], rect, col, cells) + GAP;
+    for (int i = 0, col = MARGIN; i < count; i++) {
+        if (items[i].code != CODE_NONE)
+            col = draw_key(keys[i], &items[i], rect, col, cells) + GAP;
     }
 }
 

@@ -1,5 +1,5 @@
-/* The whole run as one line: marks for notable events, the playhead (the moment shown), and what
- * lies ahead of it. */
+/* The whole run as one line: marks for notable events, outages and split brains, the playhead (the
+ * moment shown), and what lies ahead of it. */
 #include "tui/pages/timeline.h"
 
 #include "core/base/macros.h"
@@ -49,7 +49,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
         uint32_t rune;
         enum style style;
     } marks[MARK_COUNT] = {
-        [MARK_VIOLATION] = { '!', STYLE_BAD }, [MARK_KILL] = { U'✖', STYLE_WARN },
+        [MARK_VIOLATION] = { '!', STYLE_BAD }, [MARK_KILL] = { U'✖', STYLE_DOWN },
         [MARK_CUT] = { U'✂', STYLE_CUT },      [MARK_LEADER] = { U'★', STYLE_LEADER },
         [MARK_LAPSE] = { U'☆', STYLE_LEADER }, [MARK_PAUSE] = { U'‖', STYLE_PAUSED },
         [MARK_OTHER] = { U'·', STYLE_PLAIN },
@@ -66,15 +66,23 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     line.rect = rect;
     line.span_us = span_for(d, end_us);
 
+    struct marks so_far;
+    playhead_marks_until(d->playhead, end_us, &so_far);
+
     for (int col = 0; col < rect.cols; col++) {
         const int64_t from_us = timeline_us(col), to_us = timeline_us(col + 1);
         /* The last column includes its end, where the newest mark may be. */
         const enum mark mark =
             playhead_find_mark(&d->playhead->marks, from_us, to_us + (col == rect.cols - 1));
+        const enum health health = playhead_find_health(&so_far, from_us, to_us);
         if (to_us <= first_us)
-            cells_put(cells, rect, 0, forgotten++, U'░', STYLE_DIM);
+            cells_put(cells, rect, 0, forgotten++, U'─', STYLE_DIM);
         else if (mark != MARK_COUNT)
             cells_put(cells, rect, 0, col, marks[mark].rune, marks[mark].style);
+        else if (health == HEALTH_SPLIT_BRAIN) /* in ASCII, a block would look like the line */
+            cells_put(cells, rect, 0, col, d->ascii ? U'!' : U'█', STYLE_ERROR);
+        else if (health == HEALTH_OUTAGE)
+            cells_put(cells, rect, 0, col, U'░', STYLE_WARN);
         else if (from_us < now_us)
             cells_put(cells, rect, 0, col, U'━', STYLE_BAR);
         else

@@ -56,14 +56,16 @@ int key_lines(const struct dashboard *d) {
     }
 }
 
+int key_of_node(uint8_t node) {
+    return '0' + (node + 1) % 10;
+}
+
 bool key_to_node(struct dashboard *d, uint8_t *node) {
     const int nodes = d->view->nodes;
     int to = (*node + nodes + key_lines(d)) % nodes;
     if (d->key >= '0' && d->key <= '9')
         /* The keys 1 to 9 are the nodes 0 to 8, and the key 0 is node 9. */
         to = (d->key - '0' + 9) % 10;
-    if (d->key >= 'a' && d->key <= 'j')
-        to = d->key - 'a';
     if (to >= nodes)
         return answer_refuse(d, "there is no such node");
 

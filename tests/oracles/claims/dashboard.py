@@ -346,7 +346,7 @@ PANEL = Sentences(
 def take_panels(rows):
     """Yields the name, the role and the texts of each panel, and wipes it from the rows."""
     for top, row in enumerate(rows):
-        for head in re.finditer(r"╭[▸ ]([A-J]) (?:(?:witness|monitor|arbiter|proxy) )?\S ([a-z -]*[a-z]) ?([^╮╭]*)╮", "".join(row)):
+        for head in re.finditer(r"╭[▸ ]\d ([A-J]) (?:(?:witness|monitor|arbiter|proxy) )?(?:\S )?([a-z -]*[a-z])\b ?([^╮╭]*)╮", "".join(row)):
             left, right = head.span()
             bottom = next(index for index in range(top, len(rows)) if rows[index][left] == "╰")
             inside = ["".join(row[left + 1:right - 1]) for row in rows[top + 1:bottom]]

@@ -26,7 +26,7 @@ SHOWN = {
     "starts in term 1": ["term 1", "★ B leads term 2"],
     "No term is used twice": ["★ A leads term 3"],
     "Two votes are too few": ["no leader", "3 of 4", "2 live"],
-    "If half were enough": ["no leader", "AB 2/4", "CD 2/4"],
+    "If half were enough": ["no leader", "AB · 2 of 4", "CD · 2 of 4"],
     "assumes that all nodes learn of each death": ["quorum 3 of 4"],
     "is the one that you know": ["quorum majority", "quorum none"],
     "A client is a program": ["acknowledged by A", "acknowledged by C", "no answer"],

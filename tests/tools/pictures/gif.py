@@ -1,6 +1,8 @@
 #!/usr/bin/python3
 """gif.py RECORDING.cast PICTURE.gif - turns what `ringleader --record` wrote into an animation.
 
+It starts shortly before the first key, and shows each key below the screen as it is pressed.
+
 A GIF costs a browser next to nothing, while an animated SVG has an element for each piece of text
 in each frame.  pyte is the terminal and Pillow draws its cells:
 
@@ -17,6 +19,8 @@ FONTS = '/usr/share/fonts/truetype/dejavu'
 FONT_PX, CELL_WIDTH_PX, CELL_HEIGHT_PX, MARGIN_PX = 15, 9, 18, 12
 FRAME_MS = 100
 LAST_FRAME_MS = 4000
+LEAD_IN_MS, KEY_SHOWN_MS = 2000, 1500
+KEY_FONT_PX, KEY_STRIP_PX = 24, 48
 FOREGROUND, BACKGROUND = '#d0d0d0', '#121212'
 
 
@@ -51,14 +55,27 @@ def picture_of_cell(cell):
     return picture
 
 
-def picture_of_screen(screen):
+def draw_key(picture, key):
+    """Draws a key cap in the strip below the screen."""
+    font = ImageFont.truetype(f'{FONTS}/DejaVuSansMono-Bold.ttf', KEY_FONT_PX)
+    x, y = picture.width / 2, picture.height - (KEY_STRIP_PX + MARGIN_PX) / 2
+    half_width, half_height = font.getlength(key) / 2 + MARGIN_PX, (KEY_STRIP_PX - MARGIN_PX) / 2
+    draw = ImageDraw.Draw(picture)
+    draw.rounded_rectangle((x - half_width, y - half_height, x + half_width, y + half_height),
+                           radius=6, fill=FOREGROUND)
+    draw.text((x, y), key, fill=BACKGROUND, anchor='mm', font=font)
+
+
+def picture_of_screen(screen, key=None):
     size = (screen.columns * CELL_WIDTH_PX + 2 * MARGIN_PX,
-            screen.lines * CELL_HEIGHT_PX + 2 * MARGIN_PX)
+            screen.lines * CELL_HEIGHT_PX + 2 * MARGIN_PX + KEY_STRIP_PX)
     picture = Image.new('RGB', size, BACKGROUND)
     for row in range(screen.lines):
         for column in range(screen.columns):
             corner = (MARGIN_PX + column * CELL_WIDTH_PX, MARGIN_PX + row * CELL_HEIGHT_PX)
             picture.paste(picture_of_cell(screen.buffer[row][column]), corner)
+    if key:
+        draw_key(picture, key)
     return picture
 
 
@@ -69,12 +86,17 @@ def frames_of(path):
     screen = pyte.Screen(header['width'], header['height'])
     terminal = pyte.Stream(screen)
 
-    frames = []
+    first_key_ms = next((time_s * 1000 for time_s, kind, _ in events if kind == 'm'), 0)
+    frame_ms = max(first_key_ms - LEAD_IN_MS, FRAME_MS)
+    frames, key, key_until_ms = [], None, 0
     for time_s, kind, text in events:
-        while time_s * 1000 > (len(frames) + 1) * FRAME_MS:
-            frames.append(picture_of_screen(screen))
+        while frame_ms < time_s * 1000:
+            frames.append(picture_of_screen(screen, key if frame_ms < key_until_ms else None))
+            frame_ms += FRAME_MS
         if kind == 'o':
             terminal.feed(text)
+        elif kind == 'm':
+            key, key_until_ms = text, time_s * 1000 + KEY_SHOWN_MS
     return frames + [picture_of_screen(screen)]
 
 
@@ -98,4 +120,5 @@ def main():
                duration=[FRAME_MS] * len(others) + [LAST_FRAME_MS])
 
 
-main()
+if __name__ == '__main__':
+    main()

@@ -401,8 +401,31 @@ TEST(in_the_contrast_theme_every_word_has_a_contrast_of_seven) {
     }
 }
 
-TEST(roles_are_readable_in_every_theme) {
-    for (enum theme theme = 0; theme < THEME_COUNT; theme++) {
+/* No colour can exceed 4.6 on both.  3 is the minimum of WCAG 2.1, section 1.4.11. */
+TEST(the_default_theme_is_readable_on_black_and_on_white) {
+    for (enum style style = 0; style < STYLE_COUNT; style++) {
+        const struct theme_look look = theme_look(THEME_NEUTRAL, DEPTH_256, style);
+        if (look.bg != THEME_DEFAULT) {
+            assert_int_not_equal(look.fg, THEME_DEFAULT);
+            assert_true(contrast(ink(THEME_NEUTRAL, style), paper(THEME_NEUTRAL, style)) >= 4.5);
+        } else if (look.fg != THEME_DEFAULT) {
+            assert_true(contrast(ink(THEME_NEUTRAL, style), 0x000000) >= 3);
+            assert_true(contrast(ink(THEME_NEUTRAL, style), 0xffffff) >= 3);
+        }
+    }
+}
+
+TEST(down_is_red_and_differs_from_a_warning_in_every_coloured_theme) {
+    for (enum theme theme = 0; theme < THEME_MONO; theme++) {
+        double rgb[3];
+        linear_of(ink(theme, STYLE_DOWN), rgb);
+        assert_true(rgb[0] > 4 * rgb[1] && rgb[0] > 4 * rgb[2]);
+        assert_int_not_equal(ink(theme, STYLE_DOWN), ink(theme, STYLE_WARN));
+    }
+}
+
+TEST(roles_are_readable_in_every_theme_that_knows_its_background) {
+    for (enum theme theme = THEME_NEUTRAL + 1; theme < THEME_COUNT; theme++) {
         for (int i = 0; i < ROLES; i++)
             assert_true(contrast(ink(theme, roles[i]), paper(theme, roles[i])) >= 4.3);
     }

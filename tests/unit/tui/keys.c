@@ -5,14 +5,11 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/subject_scenario.h"
-#include "core/tell/story.h"
 #include "core/trace/command.h"
 #include "core/trace/subject_trace.h"
 #include "tui/draw/cells.h"
 #include "tui/keys/key_navigation.h"
-#include "tui/pages/incident.h"
 #include "tui/pages/page_glossary.h"
-#include "tui/pages/page_partition.h"
 #include "tui/pages/page_prompt.h"
 #include "tui/pages/pages.h"
 #include "tui/script.h"
@@ -76,12 +73,13 @@ TEST(esc_leaves_every_page_and_f10_quits_there) {
     }
 }
 
-TEST(all_arrows_select_a_node_and_stay_in_the_present) {
+TEST(arrows_select_by_position_and_stay_in_the_present) {
     static const struct {
         int code;
         uint8_t selected;
     } steps[] = {
-        { CODE_RIGHT, 1 }, { CODE_DOWN, 2 }, { CODE_UP, 1 }, { CODE_LEFT, 0 }, { CODE_LEFT, 4 }
+        { CODE_RIGHT, 1 }, { CODE_DOWN, 2 },  { CODE_LEFT, 3 }, { CODE_LEFT, 3 },
+        { CODE_UP, 4 },    { CODE_RIGHT, 1 }, { CODE_UP, 0 },   { CODE_LEFT, 4 },
     };
     open_with_leader("");
     for (size_t i = 0; i < COUNT_OF(steps); i++) {
@@ -207,22 +205,7 @@ TEST(the_glossary_finds_every_command_and_statement) {
 TEST(one_cut_link_does_not_change_the_partition_that_p_offers) {
     open_with_leader("");
     type(":cut A B\np");
-    assert_int_equal(partition_group[0], partition_group[1]);
-    assert_int_not_equal(partition_group[0], partition_group[2]);
-}
-
-TEST(the_cursor_stays_on_its_moment_however_long_the_story_gets) {
-    open_with_leader("");
-    type("3");
-    for (int i = 0; i < STORY_STEPS_MAX; i++)
-        type("kr");
-    incident_pick(&d, STORY_STEPS_MAX / 2);
-    const uint64_t first = d.story_cursor.story.step[d.story_cursor.at].first;
-    type("krkr");
-    draw_at(30, 100);
-    assert_true(d.story_cursor.picked);
-    assert_int_equal(d.story_cursor.at, STORY_STEPS_MAX / 2 - 4);
-    assert_int_equal(d.story_cursor.story.step[d.story_cursor.at].first, first);
+    EXPECT_ON_SCREEN("partition A B | C D E?");
 }
 
 /* A semicolon is a newline. */

@@ -132,7 +132,7 @@ TEST(a_click_on_a_panel_selects_its_node) {
             const struct stage *stage = stage_now();
             for (int node = 0; node < nodes; node++) {
                 const struct rect panel = stage->panel[node];
-                assert_int_equal(d.cells->cell[panel.row][panel.col + 2].rune, 'A' + node);
+                assert_int_equal(d.cells->cell[panel.row][panel.col + 4].rune, 'A' + node);
                 click(panel.row + panel.rows - 1, panel.col + panel.cols - 1);
                 assert_int_equal(d.selected, node);
             }
@@ -211,7 +211,7 @@ TEST(a_cut_that_is_only_planned_stops_no_token) {
     open_with_leader("");
     pass(US_PER_S);
     press('p');
-    EXPECT_ON_SCREEN("group 1?");
+    EXPECT_ON_SCREEN("group AB?");
     assert_false(shows("✂"));
     for (int i = 0; i < 60; i++) {
         pass(10 * US_PER_MS);
@@ -285,8 +285,8 @@ TEST(a_newcomer_sees_what_to_try_from_the_start_until_a_key_is_pressed) {
         open_ring(text_temp("nodes %d", nodes));
         d.first_start = true;
         draw_at(24, 80);
-        EXPECT_ON_SCREEN("K   kill the leader[...]r   revive it[...]p   partition[...]select a "
-                         "node[...]?   help");
+        EXPECT_ON_SCREEN("K   kill the leader[...]r   revive it[...]p   partition[...]k kills "
+                         "it[...]?   help");
         press('2');
         assert_false(shows("K   kill the leader"));
     }

@@ -58,7 +58,7 @@ TEST(without_a_part_it_has_the_usual_help_and_legend) {
     draw_at(50, 120);
 
     type("?");
-    EXPECT_ON_SCREEN("leader, follower, down, paused");
+    EXPECT_ON_SCREEN("follower without a leader, down, paused");
     type("?t");
     EXPECT_ON_SCREEN("vote valid");
 }
