@@ -86,7 +86,9 @@ def frames_of(path):
     screen = pyte.Screen(header['width'], header['height'])
     terminal = pyte.Stream(screen)
 
-    first_key_ms = next((time_s * 1000 for time_s, kind, _ in events if kind == 'm'), 0)
+    # Keys at the very start only set the recording up.
+    keys_ms = [time_s * 1000 for time_s, kind, _ in events if kind == 'm']
+    first_key_ms = next((key_ms for key_ms in keys_ms if key_ms >= LEAD_IN_MS), 0)
     frame_ms = max(first_key_ms - LEAD_IN_MS, FRAME_MS)
     frames, key, key_until_ms = [], None, 0
     for time_s, kind, text in events:
