@@ -22,9 +22,10 @@
       "rule_1_pre_vote")                                                                           \
     X(PRE_VOTE, "receiving a pre-vote", "A pre-vote arrives.",                                     \
       "A node that is free to vote passes on the pre-vote of a better candidate, which is one "    \
-      "with an earlier name, and lets it try first. If its own pre-vote returns with the support " \
-      "of a quorum while it is a follower and free to vote, it requests votes in the next term. "  \
-      "It drops every other pre-vote.",                                                            \
+      "with an earlier name, and lets it try first. On the ring, so does a follower whose vote "   \
+      "expires within one hop for each other node. If a node's own pre-vote returns with the "     \
+      "support of a quorum while it is a follower and free to vote, it requests votes in the "     \
+      "next term. It drops every other pre-vote.",                                                 \
       "on_pre_vote")                                                                               \
     X(VOTE, "voting", "The heartbeat of another node arrives.",                                    \
       "The node renews its vote if it last voted for that node and the heartbeat's term is not "   \

@@ -24,6 +24,7 @@
     X(HEARTBEAT, 5, "its heartbeat is due")                                                        \
     X(NOT_RETURNED, 8, "its last heartbeat did not bring the votes of a quorum")                   \
     X(BETTER, 2, "it is free to vote, and this is a better candidate")                             \
+    X(FREE_SOON, 2, "its vote is about to expire, and this is a better candidate")                 \
     X(VOTED, 3, "it voted for this node before, and the term is not lower")                        \
     X(FREE, 3, "it is free to vote, and the term is higher")                                       \
     X(ANY_TERM, 3, "votes whatever the term: rule term-order is broken")                           \

@@ -71,7 +71,8 @@ static void describe_event(const struct event *event, const struct elect_config 
     /* A vote for a heartbeat is an event of its own, so only a refusal or a better candidate is
      * told. */
     case EVENT_SEND:
-        if (event->copy_of == 0 && (event->why == WHY_BETTER || reason_refuses(event->why)))
+        if (event->copy_of == 0 &&
+            (event->why == WHY_BETTER || event->why == WHY_FREE_SOON || reason_refuses(event->why)))
             event_describe_answer(event, out);
         return;
     case EVENT_WRITE:

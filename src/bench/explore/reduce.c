@@ -176,7 +176,8 @@ bool reduce_message_ends(const struct explore_state *self, const struct message 
     const uint32_t term = elect->hard_state.term;
     const bool follower = elect->role == ROLE_FOLLOWER, old = message->term < term;
     /* A pre-vote ends at a bound node, at a better candidate (a lower number), and at its
-     * origin if that is not collecting direct answers. */
+     * origin if that is not collecting direct answers.  Hops take no time here, so rule 2 has no
+     * grace period. */
     if (message->kind == MESSAGE_PRE_VOTE) {
         /* A node that has resigned lets worse candidates pass. */
         const bool worse = message->origin > node && !elect->resigned;

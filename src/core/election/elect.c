@@ -479,14 +479,28 @@ static void give_way(const struct step_context *step, struct message message) {
         self->pre_vote_us = pre_vote_us;
 }
 
-/* Rule 2: another node's pre-vote arrives.  Support it and pass it on if we are free and its
- * origin is better than we are, or if we have just resigned.  Otherwise it ends here, so that of
- * several pre-votes only the best gets round the ring. */
+/* The votes for a dead leader expire in the order in which its last heartbeat went round, and the
+ * first pre-vote follows right behind.  If it travels any faster than that heartbeat did, it meets
+ * votes that are about to expire.  They need not stop it, since the request for votes comes a round
+ * later.  Safety is not affected: rule 3 has no grace period. */
+int64_t elect_pre_vote_grace_us(const struct elect_config *config, uint8_t me, enum role role,
+                                uint8_t origin, bool direct) {
+    if (role != ROLE_FOLLOWER || origin >= me || direct)
+        return 0;
+    return (config->nodes - 1) * config->timers.hop_us;
+}
+
+/* Rule 2: another node's pre-vote arrives.  Support it and pass it on if we are free, or about to
+ * be, and its origin is better than we are, or if we have just resigned.  Otherwise it ends here,
+ * so that of several pre-votes only the best gets round the ring. */
 static void on_pre_vote(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
     const bool goes_first = message.origin < self->me || self->resigned;
+    const int64_t grace_us =
+        elect_pre_vote_grace_us(step->config, self->me, self->role, message.origin, message.direct);
+    const bool is_free_in_time = elect_free(self, step->now_us + grace_us);
 
-    if (!is_free(step) && !broken(step, RULE_LEADER_STICKINESS)) {
+    if (!is_free_in_time && !broken(step, RULE_LEADER_STICKINESS)) {
         emit_drop(step, message, DROP_NOT_FREE);
     } else if (!goes_first && !broken(step, RULE_EXTINCTION)) {
         emit_drop(step, message, DROP_WORSE);
@@ -496,6 +510,8 @@ static void on_pre_vote(const struct step_context *step, struct message message)
         message.votes = set_with(message.votes, self->me);
         /* The trace tells whether the origin is better, or goes first only because we resigned. */
         message.why = message.origin > self->me && self->resigned ? WHY_GOES_FIRST : WHY_BETTER;
+        if (is_free_in_time && !is_free(step))
+            message.why = WHY_FREE_SOON;
         pass_on(step, message);
     }
 }

@@ -28,7 +28,7 @@ struct seen_message {
     uint32_t term, need;
     int64_t sent_us;       /* of a heartbeat; TIME_PAST: unknown */
     struct node_set votes; /* only if `known` */
-    bool known;
+    bool known, direct;
 };
 
 /* Who decided, when, and about which message. */
@@ -49,6 +49,7 @@ enum guard {
     NO_GUARD,
     IS_FOLLOWER,
     IS_FREE,
+    IS_FREE_SOON,
     HAS_QUORUM,
     IS_CANDIDATE,
     IS_BETTER,
@@ -107,6 +108,7 @@ static const struct explanation by_reason[WHY_COUNT] = {
     [WHY_PRE_VOTE_WON] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {YES, HAS_QUORUM}},
         .what_ifs = IF_STILL_BOUND | IF_QUORUM},
     [WHY_BETTER] = {{{YES, IS_FREE}, {YES, IS_BETTER}}, .what_ifs = IF_STILL_BOUND},
+    [WHY_FREE_SOON] = {{{YES, IS_FREE_SOON}, {YES, IS_BETTER}}, .what_ifs = IF_STILL_BOUND},
     [WHY_VOTED] = {{{YES, HAS_VOTED}, {YES, TERM_NOT_LOWER}},
         .what_if = "had it voted for another in a later term, it would have refused this one"},
     [WHY_FREE] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {YES, TERM_HIGHER}},
@@ -339,6 +341,10 @@ static struct phrase voting_guard(const struct decision *decision, enum guard gu
     case IS_FOLLOWER:
         return why_phrase("a follower: %s %s", decision->name,
                           held ? "is neither a leader nor a candidate" : role);
+    case IS_FREE_SOON:
+        return why_phrase("free to vote soon: %s's vote expires in %s, and a pre-vote binds nobody",
+                          decision->name,
+                          short_time(time_minus(decider->vote_until_us, decision->t_us)).data);
     case IS_CANDIDATE:
         return why_phrase("a candidate: %s has voted, or given way to a better candidate, since it "
                           "started the pre-vote",
@@ -506,15 +512,22 @@ static void describe_if_bound(const struct decision *decision, unsigned what_ifs
         const char *then = own ? "have ignored its own pre-vote" : "have ignored the pre-vote";
         if (heartbeat)
             then = "not have voted for it";
+        const int64_t grace_us =
+            heartbeat
+                ? 0
+                : elect_pre_vote_grace_us(&decision->state->elect, decision->node, decider->role,
+                                          decision->message.origin, decision->message.direct);
         /* free_us is how long ago the vote ended.  It is quoted only if that was within the
          * last P, and with 1 us more, since a node is free at the very end of its vote. */
         if (bound && free_us <= decision->timers->vote_timeout_us)
             why_if(out, "had %s's vote for %s been valid %s longer, it would %s", decision->name,
                    decider->voted == decision->node ? "itself" : node_name(decider->voted),
-                   short_time(time_plus(free_us, 1)).data, then);
+                   short_time(time_plus(free_us, grace_us + 1)).data, then);
         else
             why_if(out, "had %s voted for another node within the last %s, it would %s",
-                   decision->name, vote_timeout.data, then);
+                   decision->name,
+                   short_time(time_max(0, decision->timers->vote_timeout_us - grace_us)).data,
+                   then);
     }
 
     if (what_ifs & IF_FREE) {
@@ -801,7 +814,8 @@ static struct seen_message message_as_sent(const struct state *state, const stru
                                     .sent_us = sent->message == MESSAGE_HEARTBEAT ? sent->sent_us
                                                                                   : TIME_PAST,
                                     .votes = sent->votes,
-                                    .known = true };
+                                    .known = true,
+                                    .direct = sent->direct };
     /* The message while it is on its way, or NULL. */
     const struct state_flight *flight = state_flight(state, sent->id);
 
@@ -830,6 +844,7 @@ static struct seen_message find_message(const struct state *state, const struct 
     if (arrives) {
         message.kind = event->message;
         message.origin = event->origin;
+        message.direct = event->direct;
     } else if (event->kind == EVENT_PRE_VOTE || event->why == WHY_PRE_VOTE_WON) {
         message.kind = MESSAGE_PRE_VOTE;
     } else if (event->why == WHY_VOTED_FOR_ANOTHER) {

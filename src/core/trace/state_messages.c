@@ -85,8 +85,10 @@ static void on_deliver(struct state *self, const struct state_flight *flight) {
          * Nobody gives way without a quorum or with that rule switched off. */
         if (self->elect.policy == QUORUM_NONE || rule_broken(self->elect.broken, RULE_GIVE_WAY))
             return;
-        /* A node that is bound by a vote ignores the pre-vote. */
-        if (self->now_us < to->vote_until_us)
+        /* A node that is bound by a vote beyond the grace period ignores the pre-vote. */
+        const int64_t grace_us = elect_pre_vote_grace_us(&self->elect, flight->to, to->role,
+                                                         flight->origin, flight->direct);
+        if (time_plus(self->now_us, grace_us) < to->vote_until_us)
             return;
 
         to->answers = SET_EMPTY;

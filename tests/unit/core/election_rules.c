@@ -95,12 +95,25 @@ TEST(rule_2_a_free_node_passes_better_candidates_on_and_stays_free) {
                 "10 A's pre-vote, votes AB => pass to A, votes ABC | tried 10\n"
                 "B candidate, bound 10\n"
                 "10 A's pre-vote => pass to C, votes AB | tried 10\n"
-                "B follower, term 4, voted C, bound 11, tried 9\n"
+                "B follower, term 4, voted C, bound 13, tried 9\n"
                 "10 A's pre-vote => drop: not-free\n"
                 "10 C's pre-vote, votes AC => drop: not-free\n"
                 "B follower, term 4, voted C, bound 8\n" /* Its own turn has come. */
                 "10 C's pre-vote, votes AC "
                 "=> drop: worse; campaign; pre-vote to C | answers B\n");
+}
+
+TEST(rule_2_a_vote_that_expires_within_a_round_does_not_stop_a_better_candidate_on_the_ring) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "B follower, term 4, voted C, bound 12\n"
+                "9 A's pre-vote => drop: not-free\n"
+                "10 C's pre-vote, votes AC => drop: not-free\n"
+                "10 A's pre-vote, direct => drop: not-free\n"
+                "10 A's pre-vote => pass to C, votes AB | tried 10\n"
+                "11 A's heartbeat, term 5 => pass to C\n" /* The vote itself still binds it. */
+                "B candidate, bound 12\n"
+                "10 A's pre-vote => drop: not-free\n");
+    assert_int_equal(elect_pre_vote_grace_us(&config, B, ROLE_FOLLOWER, B, false), 0);
 }
 
 TEST(rule_2_a_candidate_gives_way_only_to_a_better_one_and_is_then_not_elected) {
@@ -651,10 +664,13 @@ TEST(a_message_says_why_it_was_sent) {
     assert_int_equal(why_sent(resigned, "10 C's pre-vote"), WHY_GOES_FIRST);
     assert_int_equal(why_sent(resigned, "10 A's pre-vote"), WHY_BETTER);
     assert_int_equal(why_sent(free, "10 A's pre-vote"), WHY_BETTER);
+    assert_int_equal(why_sent(free, "8 A's pre-vote"), WHY_FREE_SOON);
     assert_int_equal(why_sent(bound, "10 A's resignation, term 2"), WHY_RELEASED);
     assert_int_equal(why_sent(bound, "10 A's resignation, term 1"), WHY_NOT_ITS_LEADER);
     config.broken = rule_break(config.broken, RULE_EXTINCTION);
     assert_int_equal(why_sent(free, "10 C's pre-vote"), WHY_BETTER);
+    config.broken = rule_break(config.broken, RULE_LEADER_STICKINESS);
+    assert_int_equal(why_sent(bound, "10 A's pre-vote"), WHY_BETTER);
 }
 
 /* ---- `--break RULE` changes just what the rule's row says ---- */
@@ -746,7 +762,7 @@ TEST(broken_rules_of_campaigning) {
                 "without extinction => pass to C, votes BC\n"
                 "10 A's pre-vote => pass to C, votes AB | tried 10, answers -\n"
                 "without give-way => pass to C, votes AB\n"
-                "B follower, term 4, voted C, bound 11, tried 9\n"
+                "B follower, term 4, voted C, bound 13, tried 9\n"
                 "10 A's pre-vote => drop: not-free\n"
                 "without leader-stickiness => pass to C, votes AB | tried 10\n"
                 "A follower, tried 9, answers A\n"
