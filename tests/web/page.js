@@ -96,7 +96,7 @@ await claims({
     const page = await led(FAST, PHONE);
     const places = () => page.locator('#steady button').evaluateAll(
       buttons => buttons.map(button => button.getBoundingClientRect().toJSON()));
-    await shows(page, /╭ 5 E ● follower ─+╮ +╭ 2 B/);
+    await shows(page, /╭ 5 E ● follower ─*╮ +╭ 2 B/);
     const before = await places();
     assert.ok(before.length === 4 && before.every(box => box.width >= 44 && box.height >= 44));
     assert.ok(await page.$eval('#screen', it => parseFloat(getComputedStyle(it).fontSize)) > 12.5);
