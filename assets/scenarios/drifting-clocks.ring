@@ -3,8 +3,8 @@
 say The leader's clock is about to run 1 % slow, and the other clocks 1 % fast.
 say So its lease lasts longer than it should, and their votes expire sooner.
 +0s  expect agreement within 20P
-+0s  drift leader -10000
-+0s  drift others 10000
++0s  drift leader -1%
++0s  drift others 1%
 demands that a leader whom all nodes follow stays, even if another has priority.
 +0s  expect stable for 2P
 

@@ -15,9 +15,9 @@ choice it is an hour off
 choice it runs too fast
 choice it runs too slowly
 
-say Make A's clock drift (type :drift A -600000 and press Enter). It then loses
-say 600000 of every million ticks, so it runs at 40 % of the right speed.
-ask drift A -600000
+say Make A's clock drift (type :drift A -60% and press Enter). It then loses
+say 60 of every 100 ticks, so it runs at 40 % of the right speed.
+ask drift A -60%
 +0s  expect violation lease-within-votes within 10s
 +0s  expect stable for 5H
 

@@ -6,7 +6,7 @@ hop 20ms
 heartbeat 250ms
 lease 2s
 
-0s   drift C -600000
+0s   drift C -60%
 
 say This ring has terms, a majority and leases, but also one flaw: the clock of
 say C runs far too slowly. As long as C is only a follower, nobody notices.

@@ -124,8 +124,8 @@ static const char *effect_on_nodes(const struct command *command) {
         return "got the network cable back";
     case COMMAND_DRIFT:
         return command->drift_ppm == 0  ? "kept the right time again"
-               : command->drift_ppm > 0 ? "got a clock that ran fast by so many parts per million"
-                                        : "got a clock that ran slow by so many parts per million";
+               : command->drift_ppm > 0 ? "got a clock that ran fast by that much"
+                                        : "got a clock that ran slow by that much";
     case COMMAND_CLOCK:
         return command->step_us == 0  ? "had the true time of day again"
                : command->step_us > 0 ? "saw the time of day jump forward by so much"

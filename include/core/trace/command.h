@@ -24,7 +24,7 @@ enum command_shape {
     SHAPE_PAIR,     /* WHO WHO */
     SHAPE_DURATION, /* DUR [WHO > WHO] */
     SHAPE_PERCENT,  /* PERCENT [WHO > WHO] */
-    SHAPE_DRIFT,    /* WHO PPM */
+    SHAPE_DRIFT,    /* WHO N% */
     SHAPE_CLOCK,    /* WHO… +DUR, -DUR or resync */
     SHAPE_DISK,     /* WHO… slow DUR, fails, full, hangs or works */
     SHAPE_MESSAGE,  /* WHO… {…} */
@@ -88,7 +88,7 @@ enum command_trait {
       "this share arrives twice")                                                                  \
     X(REORDER, "reorder", SHAPE_PERCENT, 0, "reorder PERCENT [WHO > WHO]",                         \
       "this share of the messages is held back, so that later ones overtake them")                 \
-    X(DRIFT, "drift", SHAPE_DRIFT, 0, "drift WHO PPM",                                             \
+    X(DRIFT, "drift", SHAPE_DRIFT, 0, "drift WHO N%",                                              \
       "the node's clock runs this much too fast (negative: too slow)")                             \
     X(CLOCK, "clock", SHAPE_CLOCK, 0, "clock WHO... +DUR|-DUR|resync",                             \
       "the node's wall clock jumps by so much (+90s, -1h, +2d), or back to the true time")         \

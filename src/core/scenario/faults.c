@@ -133,7 +133,7 @@ static const struct fault_form common[] = {
       .companion_weight = { 2, 2 } },
     { "fast-clock", "drift all -{drift}\ndrift {target} {drift}", "drift all 0",
       .family = FAMILY_DRIFT, .traits = TRAIT_SIMULATED | TRAIT_MILD, .companion_weight = { 1, 1 },
-      .meaning = "its clock runs 2% too fast", .offer = "drift {target} 20000" },
+      .meaning = "its clock runs 2% too fast", .offer = "drift {target} 2%" },
     { "tell", "tell {target} {message}", "", .family = FAMILY_TELL, .traits = TRAIT_PROGRAMS,
       .companion_weight = { 15, 70 } },
     { "slow-network", "delay {latency}", "delay 0ms", .family = FAMILY_LATENCY,

@@ -87,12 +87,17 @@ int64_t command_clock_offset_us(const struct command *command, int64_t offset_us
     return time_max(-CLOCK_OFFSET_MAX_US, time_min(sum_us, CLOCK_OFFSET_MAX_US));
 }
 
+static struct short_text short_percent(int64_t ppm) {
+    return short_format("%s%s%%", ppm < 0 ? "-" : "",
+                        short_decimal(ppm < 0 ? -ppm : ppm, PPM_PER_ONE / 100).data);
+}
+
 bool command_warn(const struct command *command, uint32_t bound_ppm, struct text *out) {
     const int64_t ppm = command->drift_ppm;
     if (command->kind != COMMAND_DRIFT || (ppm <= bound_ppm && -ppm <= bound_ppm))
         return false;
-    text_addf(out, "a drift of %d ppm is beyond the bound of %u ppm: two may lead at once",
-              command->drift_ppm, bound_ppm);
+    text_addf(out, "a drift of %s is beyond the bound of %s: two may lead at once",
+              short_percent(ppm).data, short_percent(bound_ppm).data);
     return true;
 }
 
@@ -155,7 +160,8 @@ void command_print_unresolved(const struct command *command, const struct unreso
     if (command->kind == COMMAND_UNPLUG && command->is_ifdown)
         text_add(out, " ifdown");
     if (shape == SHAPE_DRIFT)
-        text_addf(out, " %d", command->drift_ppm);
+        text_addf(out, " %s",
+                  command->drift_ppm != 0 ? short_percent(command->drift_ppm).data : "0");
     if (shape == SHAPE_CLOCK)
         text_addf(out, " %s",
                   command->step_us != 0 ? short_offset(command->step_us).data : "resync");
@@ -315,11 +321,33 @@ bool command_read_nodes(struct reader *in, struct command *out, struct unresolve
     return read_target(in, out, open);
 }
 
+/* Reads a signed percentage such as -2.5%, or a bare number of parts per million. */
+static bool read_drift(struct reader *in, int32_t *out_ppm) {
+    struct reader ahead = *in;
+    const char *word = "";
+    const size_t length = reader_any(&ahead, &word), sign = reader_starts(in, "+-") ? 1 : 0;
+    uint32_t size_ppm;
+    if (length > sign && word[length - 1] == '%' &&
+        text_parse_percent(word + sign, length - sign, &size_ppm) &&
+        size_ppm <= DRIFT_STATEMENT_PPM_MAX) {
+        *out_ppm = word[0] == '-' ? -(int32_t)size_ppm : (int32_t)size_ppm;
+        *in = ahead;
+        return true;
+    }
+
+    int64_t ppm;
+    if (!reader_int(in, "a clock error from -90% to 90%", -DRIFT_STATEMENT_PPM_MAX,
+                    DRIFT_STATEMENT_PPM_MAX, &ppm))
+        return false;
+
+    *out_ppm = (int32_t)ppm;
+    return true;
+}
+
 /* Reads what follows the word of a command of the kind out->kind.  Returns false if it does not
  * fit the command's shape. */
 static bool read_arguments(struct reader *in, struct command *out, struct unresolved *open) {
     const char *midway = midway_words[out->kind];
-    int64_t ppm;
     switch (command_info_of(out)->shape) {
     case SHAPE_PLAIN:
         return true;
@@ -358,12 +386,7 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
         } while (++out->group_count < NODES_MAX && reader_word(in, "|"));
         return true;
     case SHAPE_DRIFT:
-        if (!who_read(in, 0, open, &out->who) ||
-            !reader_int(in, "a clock error from -900000 to 900000 ppm", -DRIFT_STATEMENT_PPM_MAX,
-                        DRIFT_STATEMENT_PPM_MAX, &ppm))
-            return false;
-        out->drift_ppm = (int32_t)ppm;
-        return true;
+        return who_read(in, 0, open, &out->who) && read_drift(in, &out->drift_ppm);
     case SHAPE_CLOCK:
         return who_read(in, 0, open, &out->who) &&
                (reader_word(in, "resync") || reader_offset(in, &out->step_us));

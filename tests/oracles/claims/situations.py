@@ -39,7 +39,7 @@ def outlasts_one_way_cuts(now, name, _):
 
 
 def has_fast_and_slow(now, *_):
-    drift = {name: int(command.rest[0]) for command in now.world.commands if command.word == "drift" and command.seq <= now.seq
+    drift = {name: float(command.rest[0].rstrip("%")) for command in now.world.commands if command.word == "drift" and command.seq <= now.seq
              for name in command.nodes}
     return min(drift.values(), default=0) < 0 < max(drift.values(), default=0)
 

@@ -301,7 +301,7 @@ def clock_is_set_right(line):
           "WHO's clock runs right again", "the clocks of WHO run right again", "no drift of WHO", rests_on="command")
 def drifts(line):
     ppm = round(float(line.percent or 0) * 10_000) * (-1 if line.way in ("slow", "-") else 1)
-    return line.was_given("drift", lambda command: int(command.rest[0]) == ppm)
+    return line.was_given("drift", lambda command: round(float(command.rest[0].rstrip("%")) * 10_000) == ppm)
 
 
 @sentence("WHO's disk (?:is )?(?P<how>hang|fail|work|slow|full)s?(?:: (?P<delay>.*))?",

@@ -140,7 +140,7 @@ TEST(the_nodes_after_one_that_goes_move_up_a_name) {
                      "cut B D\n"
                      "delay 5ms           => delay 5ms\n"
                      "loss 10 D > C       => loss 10 C > B\n"
-                     "drift D 100         => drift C 100\n");
+                     "drift D 0.01%         => drift C 0.01%\n");
 }
 
 /* ---- runs ---- */

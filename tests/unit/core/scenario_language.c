@@ -66,8 +66,8 @@ TEST(every_form_of_command_is_printed_as_it_was_read) {
               "delay 0.125P", "loss 12.5 minority > majority", "isolate next majority",
               "isolate leader", "isolate C D", "heal", "heal A B", "cut A B", "cut B > A",
               "delay 40ms", "delay 250us A > B", "delay 0s", "loss 25", "loss 0.15 C > A",
-              "loss 100", "duplicate 0", "reorder 12.5 A > J", "drift A 20000", "drift A B -900000",
-              "drift leader 500", "drift all 0", "disk leader slow 0.5P", "disk A others fails",
+              "loss 100", "duplicate 0", "reorder 12.5 A > J", "drift A 2%", "drift A B -90%",
+              "drift leader 0.05%", "drift all 0", "disk leader slow 0.5P", "disk A others fails",
               "disk all works", "disk leader hangs", "tell A B {\"type\":\"stand\"}",
               "tell leader { \"by\" : [1, \"#\", {}], \"type\" : \"|>\" }",
               "ask tell all {\"type\":\"stand\"}", "note the old leader is still writing",
@@ -127,7 +127,7 @@ TEST(blanks_comments_and_order_do_not_matter) {
                    "clock leader -1.5d                 => clock leader -36h\n"
                    "clock A B -0.25s                   => clock A B -250ms\n"
                    "clock all resync                   => clock all resync\n"
-                   "drift A +20                        => drift A 20\n"
+                   "drift A +20                        => drift A 0.002%\n"
                    "expect term A>=3 within 1000ms     => expect term A >= 3 within 1s\n"
                    "wait key                           => wait key Enter\n"
                    "note a\tb # why                    => note a b\n");
@@ -208,7 +208,7 @@ TEST(a_wrong_amount_is_reported_with_its_range) {
           "clock A        => 8: " ENDS "[...]resync or a step such as +1h or -90s\n"
           "drift 5        => 7: expected " WHO ", not `5`\n"
           "drift A        => 8: " ENDS "one of " NODE_WORDS ", all or a clock error [...]\n"
-          "drift A 900001 => 9: [...] a clock error from -900000 to 900000 ppm, not `900001`\n");
+          "drift A 900001 => 9: [...] a clock error from -90% to 90%, not `900001`\n");
 }
 
 TEST(a_wrong_expectation_is_reported_at_its_column) {

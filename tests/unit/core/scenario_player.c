@@ -600,7 +600,7 @@ TEST(a_task_is_done_by_any_commands_that_have_its_effect) {
     task("partition A | B C", "isolate C", "partition B C | A");
     task("partition A B | C", "partition A | B C", "partition C");
     task("cut others > leader", "cut B > A", "cut C > A");
-    task("drift A -600000", "drift A -60000", "drift A B -600000");
+    task("drift A -60%", "drift A -6%", "drift A B -60%");
     task("delay 2P", "delay 100ms", "delay 200ms");
     task("loss 20% A > B", "loss 20 B > A", "loss 20");
     task("pause leader before-write", "pause C before-write", "pause A before-write");
@@ -608,8 +608,8 @@ TEST(a_task_is_done_by_any_commands_that_have_its_effect) {
 }
 
 TEST(what_is_already_in_effect_is_not_asked_for) {
-    load_lesson("+1ms note wait\nask heal\nask isolate C\nask drift B 5\nask heal\n");
-    STORY(run, "0 user isolate C, user drift B 5 => 1/5 '', until 1ms\n"
+    load_lesson("+1ms note wait\nask heal\nask isolate C\nask drift B 0.0005%\nask heal\n");
+    STORY(run, "0 user isolate C, user drift B 0.0005% => 1/5 '', until 1ms\n"
                "1ms                              => note wait, [...]\n"
                "1ms ack                          => 2/5 '' do heal\n"
                "1ms user heal                    => 3/5 '' do isolate C\n"

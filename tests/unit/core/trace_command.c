@@ -19,7 +19,7 @@ TEST(canonical_texts_are_read_and_printed_the_same) {
         "isolate A C", "heal", "heal A B", "heal B A", "cut A B", "cut B A", "cut A > B",
         "delay 0s", "delay 5ms", "delay 1500us A > B", "delay 2s", "loss 0", "loss 100",
         "loss 12.5", "loss 0.01 J > A", "duplicate 0.15", "reorder 7.0025 A > C", "drift A 0",
-        "drift A -900000", "drift B 900000", "disk A C slow 250ms", "disk A fails", "disk A B full",
+        "drift A -90%", "drift B 90%", "disk A C slow 250ms", "disk A fails", "disk A B full",
         "unplug A C", "plug B", "disk B works", "disk A C hangs",
         "tell A C {\"type\": \"it\\\"s # me\"}", "note it begins", "note a  b | > \"c\" \\ ä") {
         STORY(reprint, text_temp("%s => %s", line, line));
@@ -34,7 +34,7 @@ TEST(other_spellings_become_canonical) {
                    "delay 0.5s A > B    => delay 500ms A > B\n"
                    "loss 5%             => loss 5\n"
                    "loss 5.50%          => loss 5.5\n"
-                   "drift A +500        => drift A 500\n"
+                   "drift A +500        => drift A 0.05%\n"
                    "disk A slow 0       => disk A works\n"
                    "cut A  >  B         => cut A > B\n");
 }
@@ -52,7 +52,8 @@ TEST(what_is_no_command_is_refused) {
         "tell A;tell {\"type\":\"x\"};tell leader {\"type\":\"x\"};tell A \"type\";tell A {};"
         "disk A;disk A slow;disk A slow 2P;disk slow 2s;disk A broken;"
         "disk hangs;"
-        "drift A;drift 5;drift A 900001;drift A -900001;drift A 1.5;drift A 5 B;"
+        "drift A 90.1%;drift A -%;drift A --1%;"
+        "drift A;drift 5;drift A 900001;drift A -900001;drift A 1.5;drift A 0.0005% B;"
         "expect leader;"
         "end;";
     for (char *line = texts, *end; (end = strchr(line, ';')) != NULL; line = end + 1) {

@@ -221,16 +221,16 @@ TEST(a_program_that_asks_to_be_woken_lives_by_the_clock_of_the_cluster) {
     cluster_pause(cluster, true);
     sleep_ms(100);
     assert_false(host()->node[A].process.frozen);
-    submit("drift A 500000");
-    wait_for("drift A 500000");
+    submit("drift A 50%");
+    wait_for("drift A 50%");
 }
 
 TEST(drift_does_not_affect_a_program_that_has_its_own_clock) {
     start_nodes(3, "ready; listen", "ready; wake_me; listen");
     wait_for("B alarm");
     run_for(400 * US_PER_MS);
-    submit("drift A B 100");
-    wait_for("drift B 100");
+    submit("drift A B 0.01%");
+    wait_for("drift B 0.01%");
     wait_for("note [...]drift does not reach A[...]");
 }
 

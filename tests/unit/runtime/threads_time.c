@@ -192,9 +192,9 @@ TEST(commands_work_during_a_pause) {
     start_and_agree();
     cluster_pause(cluster, true);
     const int64_t paused_us = cluster_now_us(cluster);
-    FOR_EACH (command, "partition A | B C", "pause B", "kill B", "revive B", "drift C 500")
+    FOR_EACH (command, "partition A | B C", "pause B", "kill B", "revive B", "drift C 0.05%")
         submit(command);
-    FOR_EACH (expected, "partition A | B C", "B stop", "B start again", "drift C 500")
+    FOR_EACH (expected, "partition A | B C", "B stop", "B start again", "drift C 0.05%")
         wait_for(expected);
     assert_int_equal(event.t_us, paused_us);
 }

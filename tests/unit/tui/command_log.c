@@ -220,8 +220,8 @@ TEST(z_undoes_the_last_fault_that_is_still_in_effect) {
                     ":cut A C;:unplug A;                         => unplug A, cut A C\n"
                     ":loss 10;:loss 20;                          => loss 20\n"
                     ":loss 10 A > B;:loss 20 B > C;:loss 0 A > B; => loss 20 B > C\n"
-                    ":loss 10 A > B;:drift C 30000;:delay 5ms;"
-                    " => delay 5ms, drift C 30000, loss 10 A > B\n"
+                    ":loss 10 A > B;:drift C 3%;:delay 5ms;"
+                    " => delay 5ms, drift C 3%, loss 10 A > B\n"
                     ":partition A B | C D E;:partition A | B C D E;:cut C D;"
                     " => cut C D, partition A | B C D E, partition A B | C D E\n");
 }
