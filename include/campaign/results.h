@@ -70,6 +70,7 @@ struct results {
     const char *version;
     const char *subject;             /* what is under test, with its version and its timeouts */
     const char *command;             /* that plays all shards */
+    uint64_t scenarios_hash;         /* of the texts of the user's scenarios; 0: there are none */
     const struct command_line *line; /* borrowed; NULL if they were read back */
 
     struct shard_number shard;

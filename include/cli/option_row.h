@@ -9,6 +9,7 @@
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/scenario/setting.h"
+#include "report/option_needs.h"
 
 /* What an option takes, and what its struct option_value then holds. */
 enum option_type {
@@ -42,6 +43,12 @@ struct option_row {
      * `help` never names it. */
     const char *preset;
     const char *program_preset; /* instead, where the nodes are programs; or NULL */
+
+    /* When it takes effect.  In any other case it is a usage error. */
+    unsigned needs;               /* NEEDS() bits, all of which must be met */
+    const char *const *only_with; /* options of which one must be given, too; or NULL */
+    const char *not_with;         /* an option that must not be given; or NULL */
+    bool is_repeatable;           /* each value counts; the repeatable types imply this */
 };
 
 #define WORD_LIST(...) ((const char *const[]){ __VA_ARGS__, NULL })
@@ -55,24 +62,28 @@ enum { JOBS_MAX = 256 };
 /* Rows that several commands have. */
 /* clang-format off */
 #define FORCE_OPTION \
-    { "force", "", .help = "overwrite existing files of any kind" }
+    { "force", "", "overwrite existing files of any kind", \
+      .only_with = WORD_LIST("trace", "report", "record", "keep") }
 #define QUIET_OPTION \
-    { "quiet", "", "print only failures and the verdict", .letter = 'q' }
+    { "quiet", "", "print only failures and the verdict", .letter = 'q', .needs = NEEDS(VERDICT) }
 #define CLUSTER_JOBS_OPTION \
     { "jobs", "J", \
       "runs side by side (default: what the machine carries)", \
-      TAKES_NUMBER, 'j', .min = 1, .max = JOBS_MAX }
+      TAKES_NUMBER, 'j', .min = 1, .max = JOBS_MAX, .needs = NEEDS(PARALLEL) }
 #define JUDGE_OPTION \
     { "require", "P", \
       "exit with 3 unless this property, or `all`, was checked", \
-      TAKES_PROPERTIES, .word = property_word }
+      TAKES_PROPERTIES, .word = property_word, .needs = NEEDS(TRACES) }
 #define SPEED_OPTION \
     { "speed", "X", \
       "speed of the cluster's clock, " TEXT_OF(SPEED_MIN) " to " TEXT_OF(SPEED_MAX), \
-      .type = TAKES_SPEED }
+      TAKES_SPEED, .needs = NEEDS(SIMULATED) | NEEDS(THREADS) }
+#define SCENARIO_OPTION \
+    { "scenario", "LINES", .help = "play these lines: 'nodes 3; 2s kill leader'" }
 #define REPORT_OPTION \
     { "report", "FILE", \
-      .help = "write a report with a timeline: FILE.html or FILE.md" }
+      "write a report with a timeline: FILE.html or FILE.md", \
+      .needs = NEEDS(FILES), .is_repeatable = true }
 /* clang-format on */
 
 /* Returns "all", then the name of each property, and then NULL. */

@@ -15,8 +15,12 @@ struct subcommand {
     const char *summary;  /* one line */
     const struct option_row *options[4]; /* its own table, then shared ones */
     uint64_t settings;                   /* SETTING_BIT()s */
-    bool takes_program;                  /* after `--` */
-    bool has_verdict;                    /* --help lists the exit codes */
+    struct {
+        uint64_t settings;
+        unsigned needs;
+    } restricted;       /* those of its settings that have NEEDS() in this command */
+    bool takes_program; /* after `--` */
+    bool has_verdict;   /* --help lists the exit codes */
     /* What is missing without operands, and an example of them.  NULL: `operands` tells. */
     const char *needs, *example;
     /* The nth fixed word that the operand can be; false after the last.  May be NULL. */

@@ -13,6 +13,8 @@ struct option_given {
     const char *name; /* the long one, as --help lists it; static storage */
     const char *text; /* borrowed from argv; "" for a flag */
     bool has_text;
+    bool is_setting; /* it follows --set */
+    unsigned needs;  /* see report/option_needs.h */
 };
 
 struct command_line {
@@ -24,12 +26,14 @@ struct command_line {
     char *const *program; /* the words after `--`; NULL: none */
 };
 
-/* For example { .without = { "only" }, .with = { { "only", "kill" } } }. */
+/* For example { .without = { "time" }, .with = { { "only", "kill" } } }. */
 struct line_changes {
     const char *without[LINE_CHANGES_MAX]; /* names of options */
     struct {
         const char *name, *text;
-    } with[LINE_CHANGES_MAX];
+        bool is_setting;
+    } with[LINE_CHANGES_MAX];       /* each replaces the options of its name, unless that is NULL */
+    unsigned unmet_needs;           /* options with one of these are left out */
     const char *operand;            /* in place of all; or NULL */
     const struct settings *options; /* are added as options; or NULL */
     const struct settings *program; /* their program, if the line has none; or NULL */

@@ -153,6 +153,7 @@ static enum err make_folder(struct keep *self) {
         const char *path =
             self->wanted != NULL ? self->wanted : text_temp("ringleader-failure-%u", number);
 
+        output_make_parents(path, 0777);
         if (mkdir(path, 0777) == 0 || (errno == EEXIST && self->wanted != NULL))
             text_copy(self->folder, sizeof self->folder, path);
         else if (errno != EEXIST)

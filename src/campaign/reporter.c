@@ -12,6 +12,7 @@
 #include "campaign/run.h"
 #include "core/base/error.h"
 #include "core/base/text.h"
+#include "core/judge/verdict.h"
 #include "report/command_line.h"
 #include "report/document.h"
 #include "report/files.h"
@@ -38,6 +39,10 @@ int reporter_open(struct reporter *self, const struct results_kind *kind,
     const int refusal = report_files_check(report);
     if (refusal != EXIT_HOLDS)
         return refusal;
+
+    struct err_info info;
+    if (request->keep != NULL && output_try_folder(request->keep, &info) != ERR_NONE)
+        return exit_code_report(ERR_WRITE, &info);
 
     self->results.line = &self->request.report.line;
     self->results.command = results_command(&self->results, &(struct line_changes){ 0 });
@@ -188,6 +193,9 @@ static int finish(struct reporter *self) {
         note_error(self, ERR_NO_MEMORY, NULL);
 
     const int exit = exit_code_worse(self->results.exit, self->error_exit);
+    if (exit != self->results.exit && self->request.format == RESULTS_TEXT)
+        print(self->request.out, "%s the output is incomplete\n", verdict_word(exit));
+
     results_free(&self->results);
     return exit;
 }

@@ -64,6 +64,7 @@ static const struct saved_field head_fields[] = {
     { "program", SAVED_STRING, ALWAYS(results, version) },
     { "command", SAVED_STRING, ALWAYS(results, command) },
     { "subject", SAVED_STRING, ALWAYS(results, subject) },
+    { "scenarios_hash", SAVED_SEED, IF_SET(results, scenarios_hash) },
     { "shard", SAVED_COUNT, ALWAYS(results, shard.index) },
     { "shards", SAVED_COUNT, ALWAYS(results, shard.count) },
     { "ending", SAVED_ENUM, ALWAYS(results, ending), .words = endings },
@@ -148,6 +149,8 @@ static const struct saved_field told_fields[] = {
 static bool is_set(enum saved_type type, const void *member) {
     if (type == SAVED_FLAG)
         return *(const bool *)member;
+    if (type == SAVED_SEED)
+        return *(const uint64_t *)member != 0;
     if (type == SAVED_NODES)
         return !set_is_empty(*(const struct node_set *)member);
 

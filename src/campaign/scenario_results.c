@@ -131,6 +131,17 @@ static void add_busy_line(const struct results *results, struct document *out) {
     }
 }
 
+/* The last verdict must be that of the whole command.  That of its only run or series will do. */
+static bool needs_total(const struct results *results) {
+    if (is_single(results))
+        return results->exit != results->entry[0]->exit;
+
+    struct entry_group first = { 0 };
+    return !is_series(results) || has_plain_rows(results) || !results_are_complete(results) ||
+           !table_next_group(results, &first) || first.count < results->count ||
+           first.shown->exit != results->exit;
+}
+
 static void add_ending(const struct results *results, enum audience audience,
                        struct document *out) {
     if (is_series(results))
@@ -143,13 +154,8 @@ static void add_ending(const struct results *results, enum audience audience,
     if (results->total[SCENARIO_REAL_RUNS] > 0 && !was_narrated)
         document_add(out, BLOCK_LINES, "under test: %s", results->subject);
     entry_blocks_add_setup(out, results);
-    if (is_single(results) && results->exit == results->entry[0]->exit)
-        return;
-
-    if (!results_are_complete(results) || results->count == 0 || has_plain_rows(results))
+    if (needs_total(results))
         document_add(out, BLOCK_RESULT, "%s\t%s", verdict_word(results->exit), results->reason);
-    else if (!is_series(results))
-        document_add(out, BLOCK_PARAGRAPH, "%s", results->reason);
 }
 
 /* ---- in a report ---- */

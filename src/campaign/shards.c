@@ -1,6 +1,7 @@
 /* Keeps one result for each shard, until all files are read. */
 #include "campaign/shards.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,6 +16,7 @@
 #include "runtime/io/lines.h"
 #include "runtime/io/print.h"
 #include "runtime/io/trace_or_logs.h"
+#include "runtime/threads/buffer.h"
 
 enum { LINE_BYTES_MAX = 1 << 30, MISSING_LISTED_MAX = 40 };
 
@@ -41,6 +43,10 @@ static enum err check_same(const struct results *first, const struct results *ot
     if (!text_equal(first->subject, other->subject))
         return err_describe(info, ERR_USAGE, "this shard has tested %.150s, but the others %.150s",
                             other->subject, first->subject);
+    if (first->scenarios_hash != other->scenarios_hash)
+        return err_describe(info, ERR_USAGE,
+                            "this shard ran a different scenario than the others: the text has "
+                            "changed between them; run all shards again");
 
     return ERR_NONE;
 }
@@ -110,7 +116,34 @@ static const char *find_results(const char *line, const char *end) {
     return last != NULL && json_check(last, (size_t)(end - last), &wrong) ? last : NULL;
 }
 
+/* Collects the lines of a pretty-printed object, whose outer braces are not indented, in *joined.
+ * If this line completes an object with results, sets *out to it, valid until the next call. */
+static enum err join_line(struct buffer *joined, const char *line, const char *end,
+                          const char **out) {
+    const char first = *line;
+    if (first == '{')
+        joined->end = 0;
+    else if (joined->end == 0)
+        return ERR_NONE;
+
+    while (line < end && isspace((unsigned char)*line))
+        line++;
+    while (line < end && isspace((unsigned char)end[-1]))
+        end--;
+    if (!buffer_add(joined, line, (size_t)(end - line)))
+        return ERR_NO_MEMORY;
+
+    size_t wrong;
+    if ((first == '{' || first == '}') && json_check(joined->data, joined->end, &wrong) &&
+        json_find(joined->data, RESULTS_KEY) != NULL)
+        *out = joined->data;
+    if (first == '}' || *out != NULL)
+        joined->end = 0;
+    return ERR_NONE;
+}
+
 enum err shards_read(struct shards *self, struct lines *file, struct err_info *info) {
+    struct buffer joined = { 0 };
     const char *line;
     size_t bytes;
     bool has_any = false;
@@ -120,17 +153,19 @@ enum err shards_read(struct shards *self, struct lines *file, struct err_info *i
     while ((err = lines_next(file, &line, &bytes, info)) == ERR_NONE && bytes > 0) {
         const char *object = find_results(line, line + bytes);
         if (object == NULL)
-            continue;
-
-        has_any = true;
-        err = read_shard(self, object, info);
+            err = join_line(&joined, line, line + bytes, &object);
+        if (object != NULL) {
+            has_any = true;
+            err = read_shard(self, object, info);
+        }
         if (err != ERR_NONE)
-            return err == ERR_USAGE ? lines_refuse(file, 1, info->text, info) : err;
+            break;
     }
 
+    free(joined.data);
     if (err == ERR_NONE && !has_any)
         print(stderr, "ringleader: %s has no whole line of results\n", file->path);
-    return err;
+    return err == ERR_USAGE ? lines_refuse(file, 1, info->text, info) : err;
 }
 
 /* ---- adding up ---- */
@@ -166,6 +201,7 @@ enum err shards_add_up(struct shards *self, struct results *out, struct err_info
     out->version = first->version;
     out->command = first->command;
     out->subject = first->subject;
+    out->scenarios_hash = first->scenarios_hash;
     out->missing = first->shard.count > 1 ? results_copy(out, missing.data) : first->missing;
 
     for (struct saved_shard *shard = self->first; shard != NULL; shard = shard->next) {

@@ -11,7 +11,7 @@
 /* clang-format off */
 #define RESULTS_FORMAT_OPTION \
     { "format", "FORMAT", NULL, TAKES_WORD, .words = WORD_LIST("text", "json", "junit", "tap"), \
-      .preset = "text" }
+      .preset = "text", .needs = NEEDS(FILES) }
 #define SHARD_OPTION \
     { "shard", "I/N", "play the I-th of N parts; `explain` adds their JSON up", \
       .type = TAKES_PART }

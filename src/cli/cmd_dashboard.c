@@ -3,8 +3,10 @@
 #include <unistd.h>
 
 #include "cli/option_row.h"
+#include "cli/option_rules.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
+#include "runtime/session/subject_session.h"
 #include "tui/reference.h"
 #include "tui/themes.h"
 #include "tui/tui_main.h"
@@ -19,13 +21,14 @@
 static const struct option_row dashboard_options[] = {
     /* The parser turns a line with this option into one of `run`. */
     { "headless", "", .help = "play without a screen, with the options of `run`" },
-    { "scenario", "LINES", .help = "play these lines: 'nodes 3; 2s kill leader'" },
+    SCENARIO_OPTION,
     { "at", "DUR", "begin at this cluster time, such as 1.5s", .type = TAKES_DURATION },
     { "view", "PAGE", NULL, TAKES_WORD, .word = reference_view_name },
     { "beside", "CLUSTER", .help = "show a second cluster: settings, a program or a system" },
     { "readonly", "", .help = "disable the keys that act on the cluster" },
-    { "trace", "FILE", .help = "write all events to this file" },
-    { "keep", "DIR", .help = "keep the logs of a real system's nodes in DIR/NAME-logs" },
+    { "trace", "FILE", "write all events to this file", .needs = NEEDS(NEW_RUN) },
+    { "keep", "DIR", "keep the logs of a real system's nodes in DIR/NAME-logs",
+      .needs = NEEDS(NEW_RUN) | NEEDS(REAL_CLUSTER) },
     { "memory", "SIZE", "memory for the history, such as 512M or 4G", TAKES_BYTES,
       .is_setting = true, .preset = TEXT_OF(HISTORY_DEFAULT_MIB) "M" },
     { 0 },
@@ -34,7 +37,7 @@ static const struct option_row dashboard_options[] = {
 static const struct option_row shared_options[] = {
     SPEED_OPTION,
     { "keys", "FILE", .help = "play the keys in this file (ringleader help scripts)" },
-    { "no-terminal", "", .help = "play --keys without a terminal" },
+    { "no-terminal", "", "play --keys without a terminal", .only_with = WORD_LIST("keys") },
     { "record", "FILE", .help = "record the screen as an asciicast" },
     FORCE_OPTION,
     { "progress", "FILE",
@@ -52,7 +55,8 @@ static const struct option_row screen_options[] = {
       .type = TAKES_SIZE },
     { "no-color", "", .help = "use no colours (as with NO_COLOR)" },
     { "ascii", "", .help = "draw with ASCII only" },
-    { "theme", "NAME", NULL, TAKES_WORD, .words = theme_names, .preset = "neutral" },
+    { "theme", "NAME", NULL, TAKES_WORD, .words = theme_names, .preset = "neutral",
+      .not_with = "no-color" },
     { 0 },
 };
 
@@ -63,20 +67,14 @@ static int run_demo(const struct options *options) {
     return cmd_run.main(&run);
 }
 
-static int show_trace(const struct options *options, const struct tui_options *asked) {
-    static const char *const of_new_run[] = { "scenario", "trace", "keep" };
-    for (size_t i = 0; i < COUNT_OF(of_new_run); i++) {
-        if (options_has(options, of_new_run[i]))
-            return setup_refuse("--%s is for a new run, not for a trace", of_new_run[i]);
+/* Does the command line ask for anything that `run` could not do instead? */
+static bool needs_screen(const struct options *options) {
+    for (int i = 0; i < options->given_count; i++) {
+        if (subcommand_row(&cmd_run, options->given[i].name) == NULL)
+            return true;
     }
 
-    for (enum setting i = 0; i < settings_count(); i++) {
-        if (i != SETTING_PROGRAM && settings_have(&options->settings, i))
-            return setup_refuse("%s%s is for a new run, not for a trace", setting_prefix(i),
-                                setting_word(i));
-    }
-
-    return tui_main(asked);
+    return options->operand_count > 0 || options_has(options, "scenario");
 }
 
 /* Sets asked->recorded.  A pipe can be read only once, so it is taken for a trace.  Returns false
@@ -98,14 +96,16 @@ static int dashboard_main(const struct options *options) {
     struct tui_options asked = options_tui(options);
     if (asked.source_count > 0 && !recognise_trace(&asked))
         return exit_code_report(ERR_NO_MEMORY, NULL);
-    if (asked.recorded)
-        return show_trace(options, &asked);
+
+    const unsigned unmet = asked.recorded
+                               ? NEEDS(NEW_RUN)
+                               : options_unmet_needs(options, subject_meant(&options->settings));
+    if (options_check_needs(options, unmet) != EXIT_HOLDS)
+        return EXIT_USAGE;
 
     const bool has_terminal = isatty(STDIN_FILENO) != 0 || isatty(STDOUT_FILENO) != 0;
-    const bool needs_screen = asked.begins_course || asked.source_count > 0 ||
-                              asked.scenario_text != NULL || asked.has_at || asked.beside != NULL ||
-                              asked.keys != NULL || asked.no_terminal;
-    return has_terminal || needs_screen ? tui_main(&asked) : run_demo(options);
+    return has_terminal || asked.begins_course || needs_screen(options) ? tui_main(&asked)
+                                                                        : run_demo(options);
 }
 
 const struct subcommand cmd_dashboard = {
@@ -113,6 +113,7 @@ const struct subcommand cmd_dashboard = {
     .operands = "[SYSTEM|SCENARIO|TRACE]",
     .options = { dashboard_options, shared_options, screen_options },
     .settings = ALL_SETTINGS,
+    .restricted = { ALL_SETTINGS, NEEDS(NEW_RUN) },
     .takes_program = true,
     .main = dashboard_main,
 };

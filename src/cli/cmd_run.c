@@ -7,6 +7,7 @@
 #include "cli/campaign_options.h"
 #include "cli/narrator.h"
 #include "cli/option_row.h"
+#include "cli/option_rules.h"
 #include "cli/options.h"
 #include "cli/parse.h"
 #include "cli/scenario_campaign.h"
@@ -27,9 +28,10 @@ enum { ROW_NAME_BYTES = 160 }; /* which leaves room for a number, a seed and a r
 enum { SERIES_SEEDS_MAX = 10000 };
 
 static const struct option_row run_options[] = {
+    SCENARIO_OPTION,
     { "time", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
     { "seeds", "A..B", "play each scenario with every seed from A to B", TAKES_RANGE,
-      .max = UINT64_MAX - 1 },
+      .max = UINT64_MAX - 1, .not_with = "seed" },
     { "with", "SETTINGS", "a configuration to compare, such as lease=2s or as-is",
       .type = TAKES_TEXTS },
     REPEAT_OPTION,
@@ -44,7 +46,8 @@ static const struct option_row run_options[] = {
     KEEP_RUNS_OPTION,
     FORCE_OPTION,
     QUIET_OPTION,
-    { "verbose", "", "the details of the verdict; -vv prints every message", .letter = 'v' },
+    { "verbose", "", "the details of the verdict; -vv prints every message", .letter = 'v',
+      .needs = NEEDS(TEXT) },
     { 0 },
 };
 
@@ -131,9 +134,13 @@ static int configure_row(const struct options *options, const char *with,
 static int load_rows(const struct options *options, const char *operand,
                      struct scenario_row rows[]) {
     struct diagnostics wrong;
-    struct scenario *scenario = setup_load(operand, &wrong);
+    const char *lines = options_text(options, "scenario");
+    struct scenario *scenario =
+        lines != NULL ? setup_load_written(lines, &wrong) : setup_load(operand, &wrong);
     if (scenario == NULL)
         return diagnostics_print(&wrong);
+    if (scenario->header.name[0] == '\0')
+        text_copy(scenario->header.name, sizeof scenario->header.name, "scenario");
 
     for (int i = 0; i < rows_per_scenario(options); i++) {
         rows[i].operand = operand;
@@ -238,13 +245,26 @@ static int check_options(const struct options *options) {
     if (is_series(options) && options_is(options, "trace", "-"))
         return setup_refuse("--trace: with --seeds or --repeat it needs a file, which gets the "
                             "first run that fails");
-    if (options_has(options, "seeds") && settings_have(&options->settings, SETTING_SEED))
-        return setup_refuse("run: --seed and --seeds: give one of them");
     if (count_seeds(options) > SERIES_SEEDS_MAX)
         return setup_refuse("run: --seeds: `%.60s`; at most %d seeds",
                             options_text(options, "seeds"), SERIES_SEEDS_MAX);
 
     return EXIT_HOLDS;
+}
+
+static unsigned unmet_needs(const struct options *options, const struct scenario_row rows[],
+                            int count) {
+    const bool obeys_jobs = options_number(options, "jobs", 1) == 1 ||
+                            scenario_campaign_mode(rows, count, is_series(options)) != PLAY_IN_TURN;
+    unsigned unmet = UNMET_UNLESS(PARALLEL, obeys_jobs);
+
+    for (int i = 0; i < count; i++) {
+        const struct trace_header *header = &rows[i].spec.header;
+        unmet |= options_unmet_needs(options, header->subject) |
+                 UNMET_UNLESS(THREADS, header->engine == ENGINE_THREADS);
+    }
+
+    return unmet;
 }
 
 /* No scenario is played if anything is wrong with any. */
@@ -253,17 +273,23 @@ static int run_main(const struct options *options) {
     if (code != EXIT_HOLDS)
         return code;
 
-    const int each = rows_per_scenario(options), count = options->operand_count * each;
+    const bool is_inline = options_has(options, "scenario");
+    const int each = rows_per_scenario(options);
+    const int count = is_inline ? each : options->operand_count * each;
     REQUIRE(count > 0);
     struct scenario_row *rows = calloc((size_t)count, sizeof *rows);
     if (rows == NULL)
         return exit_code_report(ERR_NO_MEMORY, NULL);
 
-    for (int i = 0; i < count; i += each)
-        code = exit_code_worse(code, load_rows(options, options->operands[i / each], &rows[i]));
+    for (int i = 0; i < count; i += each) {
+        const char *source = is_inline ? WRITTEN_SOURCE : options->operands[i / each];
+        code = exit_code_worse(code, load_rows(options, source, &rows[i]));
+    }
     for (int i = 0; i < count; i++)
         make_name_unique(rows, &rows[i]);
 
+    if (code == EXIT_HOLDS)
+        code = options_check_needs(options, unmet_needs(options, rows, count));
     if (code == EXIT_HOLDS)
         code = options_has(options, "dry-run") ? end_dry_run(rows, count)
                                                : play_rows(options, rows, count);

@@ -15,6 +15,7 @@
 
 #include "cli/option_help.h"
 #include "cli/option_row.h"
+#include "cli/option_rules.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
 #include "core/base/error.h"
@@ -212,9 +213,9 @@ static enum err take_list(const struct option_row *row, struct option_value *val
 }
 
 /* Stores one occurrence of an option with the value `text`.  A setting goes to self->settings,
- * repeatable options accumulate, and of others the last one counts.  Returns ERR_USAGE if the
+ * and repeatable options accumulate.  Returns ERR_USAGE if the
  * value is not valid. */
-static enum err take_option(struct options *self, const struct option_row *row, const char *text,
+static enum err store_value(struct options *self, const struct option_row *row, const char *text,
                             struct err_info *info) {
     struct option_value value = { .name = row->name, .text = text };
 
@@ -259,16 +260,28 @@ static enum err take_option(struct options *self, const struct option_row *row, 
     return ERR_NONE;
 }
 
-/* Notes an option as it was typed, for the commands that repeat a run. */
-static enum err note_given(struct options *self, const struct option_row *row, const char *text,
-                           struct err_info *info) {
+/* Stores an option, and notes it as it was typed, for the commands that repeat a run. */
+static enum err take_option(struct options *self, const struct option_row *row, const char *text,
+                            struct err_info *info) {
     if (self->given_count == OPTIONS_GIVEN_MAX)
         return err_describe(info, ERR_USAGE, "a command takes at most %d options",
                             OPTIONS_GIVEN_MAX);
 
-    self->given[self->given_count++] =
-        (struct option_given){ row->name, text, row->argument[0] != '\0' };
-    return ERR_NONE;
+    const enum err err = options_check_repeat(self, row, text, info);
+    if (err != ERR_NONE)
+        return err;
+
+    const struct subcommand *command = subcommand_find(self->command);
+    const bool is_restricted =
+        row->type == TAKES_SETTING && (command->restricted.settings >> row->min & 1) != 0;
+    self->given[self->given_count++] = (struct option_given){
+        .name = row->name,
+        .text = text,
+        .has_text = row->argument[0] != '\0',
+        .is_setting = row->is_setting,
+        .needs = is_restricted ? command->restricted.needs : row->needs,
+    };
+    return store_value(self, row, text, info);
 }
 
 /* ---- unknown names --------------------------------------------------------------------------- */
@@ -403,9 +416,7 @@ static enum err take_items(struct options *self, const struct subcommand *comman
     while (err == ERR_NONE && items != NULL) {
         const char *item = items;
         items = split_item(command, items);
-        err = note_given(self, subcommand_row(command, "set"), item, info);
-        if (err == ERR_NONE)
-            err = take_item(self, command, item, info);
+        err = take_item(self, command, item, info);
     }
 
     return err;
@@ -440,9 +451,7 @@ static enum err take_answer(struct options *self, const struct subcommand *comma
     if (row->type == TAKES_SETTINGS)
         return take_items(self, command, optarg, info);
 
-    const char *text = optarg != NULL ? optarg : "";
-    const enum err err = note_given(self, row, text, info);
-    return err != ERR_NONE ? err : take_option(self, row, text, info);
+    return take_option(self, row, optarg != NULL ? optarg : "", info);
 }
 
 /* Parses the options in argv with getopt_long(), and makes the remaining words the operands.
@@ -670,9 +679,6 @@ static enum err check_required(enum property property, const struct subject *sub
 /* Returns ERR_USAGE if the command or its options do not suit what the nodes run. */
 static enum err check_program(const struct options *self, struct err_info *info) {
     const struct subject *subject = subject_meant(&self->settings);
-    if (subject->runs_in_real_time && options_has(self, "speed"))
-        return subject_refuse_simulation(subject, info);
-
     const uint64_t required = options_word_bits(self, "require", 0);
     enum err err = ERR_NONE;
     for (enum property i = 0; err == ERR_NONE && i < properties_in_use(); i++) {
@@ -703,6 +709,11 @@ static enum err check_operands(struct options *self, const struct subcommand *co
         self->operand_count = 1;
     }
 
+    if (options_has(self, "scenario"))
+        return self->operand_count == 0
+                   ? ERR_NONE
+                   : err_describe(info, ERR_USAGE, "give either --scenario or `%.100s`",
+                                  self->operands[0]);
     if (self->operand_count > most)
         return err_describe(info, ERR_USAGE,
                             "`%.60s` is one word too many; usage: %s [OPTIONS]%s%s",
@@ -735,7 +746,9 @@ static bool take_headless(int *argc, char **argv) {
 /* Returns ERR_USAGE if the parts of a line that has been read do not fit together. */
 static enum err check_line(struct options *self, const struct subcommand *command,
                            struct err_info *info) {
-    enum err err = check_program(self, info);
+    enum err err = options_check_pairs(self, info);
+    if (err == ERR_NONE)
+        err = check_program(self, info);
     for (int i = 0; err == ERR_NONE && command->takes_program && i < self->operand_count; i++)
         err = check_operand(command, self->operands[i], info);
     return err != ERR_NONE ? err : check_operands(self, command, info);
@@ -775,7 +788,7 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
     if (err != ERR_NONE || options_has(self, "help") || options_has(self, "version"))
         return err;
 
-    if (headless && self->operand_count == 0)
+    if (headless && self->operand_count == 0 && !options_has(self, "scenario"))
         options_choose_demo(self);
     return check_line(self, command, info);
 }

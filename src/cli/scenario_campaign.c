@@ -11,6 +11,7 @@
 #include "campaign/run_entry.h"
 #include "campaign/scenario_results.h"
 #include "cli/narrator.h"
+#include "core/base/hash.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/setting.h"
@@ -150,6 +151,18 @@ static void name_subjects(const struct scenario_request *request, struct results
     results->subject = results_copy(results, all.data);
 }
 
+/* Built-in scenarios are left out: the program's version identifies them. */
+static uint64_t hash_scenarios(const struct scenario_request *request) {
+    uint64_t hash = 0;
+    for (int i = 0; i < request->row_count; i++) {
+        const struct scenario *scenario = request->rows[i].scenario;
+        if (!scenario->is_built_in)
+            hash = hash_string(text_temp("%" PRIx64 " %" PRIx64, hash, scenario->text_hash));
+    }
+
+    return hash;
+}
+
 /* Lets the configurations of a scenario share one axis, so that a reader can compare them. */
 static void align_timelines(struct results *results) {
     for (size_t i = 0; i < results->count; i++) {
@@ -167,19 +180,24 @@ static void align_timelines(struct results *results) {
 
 /* ---- the campaign ---- */
 
-/* Only a run that is played in turn is narrated while it goes on. */
-static enum campaign_mode choose_mode(const struct scenario_request *request) {
+enum campaign_mode scenario_campaign_mode(const struct scenario_row rows[], int count,
+                                          bool is_series) {
     bool are_real = true, are_simulated = true;
-    for (int i = 0; i < request->row_count; i++) {
-        are_real &= request->rows[i].spec.header.subject->runs_in_real_time;
-        are_simulated &= request->rows[i].spec.header.engine == ENGINE_SIM;
+    for (int i = 0; i < count; i++) {
+        are_real &= rows[i].spec.header.subject->runs_in_real_time;
+        are_simulated &= rows[i].spec.header.engine == ENGINE_SIM;
     }
 
-    if (request->limits.jobs == 1 || (request->row_count == 1 && !request->is_series))
-        return PLAY_IN_TURN;
     if (are_real)
         return PLAY_IN_WORKERS;
-    return are_simulated && request->is_series ? PLAY_ON_THREADS : PLAY_IN_TURN;
+    return are_simulated && is_series ? PLAY_ON_THREADS : PLAY_IN_TURN;
+}
+
+/* Only a run that is played in turn is narrated while it goes on. */
+static enum campaign_mode choose_mode(const struct scenario_request *request) {
+    if (request->limits.jobs == 1 || (request->row_count == 1 && !request->is_series))
+        return PLAY_IN_TURN;
+    return scenario_campaign_mode(request->rows, request->row_count, request->is_series);
 }
 
 int scenario_campaign_play(const struct scenario_request *request) {
@@ -190,6 +208,7 @@ int scenario_campaign_play(const struct scenario_request *request) {
 
     struct results *results = &self.reporter.results;
     name_subjects(request, results);
+    results->scenarios_hash = hash_scenarios(request);
     results->total[SCENARIO_CONFIGURATIONS] = request->configuration_count;
     if (request->is_series) {
         results->total[SCENARIO_RUNS_EACH] =

@@ -32,5 +32,9 @@ struct scenario_request {
     struct reporter_request output;
 };
 
+/* Returns how several runs of these rows can be parallel, or PLAY_IN_TURN if they cannot. */
+enum campaign_mode scenario_campaign_mode(const struct scenario_row rows[], int count,
+                                          bool is_series);
+
 /* Plays the runs and tells their results.  Returns the exit code. */
 int scenario_campaign_play(const struct scenario_request *request);

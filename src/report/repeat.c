@@ -26,6 +26,7 @@
 #include "runtime/io/builtin.h"
 #include "runtime/io/print.h"
 #include "runtime/session/catalog.h"
+#include "runtime/session/setup.h"
 
 /* No line of a scenario is just this word, so none can end the here-document early. */
 #define BEGIN_LINES " <<'END'\n"
@@ -235,12 +236,14 @@ void repeat_describe_seed(const struct command_line *line, const char *source,
                           const char *configuration, uint64_t seed, const struct settings *program,
                           struct text *out) {
     const struct short_text digits = short_format("%" PRIu64, seed);
-    const struct line_changes changes = { .without = { "seed", "seeds", "repeat", "with" },
-                                          .with = { { "seed", digits.data },
-                                                    { configuration != NULL ? "with" : NULL,
-                                                      configuration } },
-                                          .operand = source,
-                                          .program = program };
+    const bool is_inline = text_equal(source, WRITTEN_SOURCE);
+    const struct line_changes changes = {
+        .without = { "seeds", "repeat", "with", is_inline ? NULL : "scenario" },
+        .with = { { "seed", digits.data },
+                  { configuration != NULL ? "with" : NULL, configuration } },
+        .operand = is_inline ? NULL : source,
+        .program = program,
+    };
 
     command_line_repeat(line, &changes, out);
 }
@@ -321,10 +324,6 @@ static void print_recorded_settings(FILE *out, const struct trace_header *header
         text_addf(&commented, " # %s\n", phrases.setting_comment[setting]);
         settings.given &= ~(UINT64_C(1) << setting);
     }
-
-    /* Packets do not go round a ring. */
-    if (header->subject->sends_packets)
-        settings.given &= ~(SETTING_BIT(RING));
 
     print_settings(out, &settings);
     print_lines(out, commented.data);

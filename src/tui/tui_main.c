@@ -261,8 +261,6 @@ int tui_main(const struct tui_options *options) {
     const bool no_terminal = options->no_terminal;
     if (!no_terminal && (!in || !out))
         return refuse_without_terminal(options, !in ? "stdin" : "stdout");
-    if (no_terminal && options->keys == NULL)
-        return setup_refuse("--no-terminal needs --keys FILE: without keys the run never ends");
 
     /* The program that a trace names is not trusted. */
     if (options->recorded)

@@ -114,7 +114,11 @@ bool test_is_over(const struct results *results);
  * it is no mistake that they end. */
 bool test_run_is_void(const struct run_result *result);
 
-/* Gives the entry the command that makes only this search, with one seed.  `setting` is for a
- * further --set, or NULL. */
-void test_add_repeat(struct results *results, struct entry *entry, const char *search,
-                     uint64_t seed, const char *setting);
+/* Returns the needs of options (report/option_needs.h) that a test of this subject does not meet
+ * if it has only these searches, a bit for each. */
+unsigned test_unmet_needs(unsigned searches, const struct subject *subject);
+
+/* Gives the entry the command that runs only scenarios or only random faults, with one seed.
+ * `lasting` is a value for --set lasting, or NULL. */
+void test_add_repeat(struct results *results, struct entry *entry, enum test_search search,
+                     uint64_t seed, const char *lasting);

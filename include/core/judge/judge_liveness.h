@@ -15,6 +15,8 @@ struct judge_liveness {
     uint8_t steady;            /* the leader that must keep leading, or NODE_NONE */
     int64_t deadline_us;       /* of L1 (recovery); TIME_NEVER: not judged, or met */
     int64_t bound_us;          /* the time allowed up to deadline_us */
+    int64_t recover_us;        /* the user's limit for L1 (recovery); 0: none */
+    int64_t leader_due_us;     /* when that is next checked, while there is a deadline_us */
     int64_t start_deadline_us; /* of L2 (start); TIME_NEVER: over */
     int64_t slowest_us;        /* the longest extra delay ever set */
     int64_t late_us;           /* by then all delayed messages have arrived */

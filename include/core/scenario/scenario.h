@@ -68,6 +68,7 @@ struct demand {
 struct scenario {
     struct settings header;
     bool is_built_in;    /* set by whoever loads it: the user has not chosen its limits */
+    uint64_t text_hash;  /* of its source text; also set by whoever loads it */
     uint32_t needs_line; /* 0: there is no `needs` */
     char needs[NEEDS_BYTES], suits[NEEDS_BYTES]; /* the texts of these lines, or "" */
     uint32_t program_column;                     /* of the name after `program` */
@@ -108,12 +109,6 @@ struct node_set scenario_may_end(const struct scenario *self);
 /* Returns the length of the page of consecutive `say` lines that begins at lines[from]; 1 for any
  * other statement.  The lines of a page are adjacent in the file, and have no delay. */
 int scenario_page_lines(const struct scenario_line *lines, int count, int from);
-
-/* Returns what separates the lines in a command-line argument: a newline if it has one, or else
- * `;`. */
-char scenario_line_end(const char *word);
-/* Adds the line that begins at `at`, with `\;` unescaped; returns the start of the next. */
-const char *scenario_next_line(const char *at, char end, struct text *out);
 
 /* Returns how many `choice` lines there are in a row from lines[from] on. */
 int scenario_choices(const struct scenario_line *lines, int count, int from);

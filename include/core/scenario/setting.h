@@ -81,9 +81,14 @@ enum setting {
     ((SETTINGS_OF_ELECTION & ~(SETTING_BIT(QUORUM) | SETTING_BIT(BREAK))) | SETTING_BIT(HOP) |     \
      SETTING_BIT(RING) | SETTING_BIT(LEADER_SENDS) | SETTING_BIT(VOTERS))
 
-#define VOTERS_NEED_PROGRAM                                                                        \
-    "in the built-in election every node votes; `voters` needs a program or a real system: "       \
-    "ringleader ... -- PROGRAM"
+/* Those that the built-in election has no use for: its nodes have letters and all vote, its leases
+ * may never overlap, and its stability is always checked. */
+#define SETTINGS_OF_COMMANDS                                                                       \
+    (SETTINGS_OF_PROGRAMS | SETTING_BIT(OVERLAP) | SETTING_BIT(VOTERS) | SETTING_BIT(STABLE))
+
+/* The common settings that change what a scenario checks, and so are never skipped. */
+#define SETTINGS_OF_VERDICT                                                                        \
+    (SETTING_BIT(BREAK) | SETTING_BIT(OVERLAP) | SETTING_BIT(VOTERS) | SETTING_BIT(STABLE))
 
 struct ring_order {
     uint8_t count; /* 0: not given, so A B C ... */
@@ -136,7 +141,7 @@ struct setting_info {
     void (*print)(const struct settings *settings, struct text *out); /* a blank before each word */
     const char *expected; /* what a VALUE_COMMAND names, if that is no program */
     /* The error for a file that has it where it may not: always if the type says so, and else with
-     * a subject that does not take it.  Without one, such a subject ignores it. */
+     * a subject that does not take it.  Without one, the message is a general one. */
     const char *refusal;
     const char *property; /* the name of a property that only this setting can require */
 };
@@ -192,7 +197,7 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
 /* Overrides with all that `over` gives.  Broken rules add up, unless it has `break none`. */
 void settings_override(struct settings *self, const struct settings *over);
 
-/* Takes back a setting that a subject has added. */
+/* Takes back a setting whose default is zero. */
 void settings_forget(struct settings *self, enum setting setting);
 
 /* Checks that `ring` names exactly the nodes that there are.  If not, it returns false and fills

@@ -3,6 +3,7 @@
 
 #include <stdbool.h>
 #include <stdio.h>
+#include <sys/types.h>
 
 #include "core/base/error.h"
 #include "core/base/text.h"
@@ -31,6 +32,10 @@ enum err output_check(struct overwrite_policy policy, const char *path, enum out
                       struct err_info *info);
 /* Could the file be opened for writing?  Leaves it as it is.  ERR_WRITE: *info says why not. */
 enum err output_try(const char *path, struct err_info *info);
+/* Likewise for files in a folder, which need not exist yet. */
+enum err output_try_folder(const char *path, struct err_info *info);
+/* Creates the missing folders above `path`.  A failure shows when the path itself is created. */
+void output_make_parents(const char *path, mode_t mode);
 /* Checks it, and creates or replaces it; - is stdout.  NULL: *info says why not. */
 FILE *output_open(struct overwrite_policy policy, const char *path, enum output_kind kind,
                   struct err_info *info);

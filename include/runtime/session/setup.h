@@ -45,6 +45,9 @@ int setup_read(const char *path, char *out, size_t bytes, size_t *length);
  * error.  A seed that is not given is drawn at random. */
 bool setup_header(const struct settings *over, const struct scenario *scenario, const char *source,
                   struct trace_header *out, struct diagnostics *diagnostics);
+/* Can a recorded run be checked against these limits?  If not, *why is the message for the user. */
+bool setup_check_limits(const struct settings *limits, const struct trace_header *run,
+                        struct err_info *why);
 /* Adds an error, or with EXIT_HOLDS a warning.  Line 0 is the command line.  The first error also
  * sets self->exit and self->first. */
 void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t column,

@@ -213,6 +213,7 @@ struct trace_header plan_header(const struct fault_plan *self, const char *progr
     header.engine = ENGINE_SIM;
     header.seed = self->seed;
     header.elect = self->config;
+    header.programs.recover_us = self->aimed->recover_us;
 
     if (self->programs != NULL) {
         /* The policy and the broken rules belong to the built-in election. */

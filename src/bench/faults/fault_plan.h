@@ -58,6 +58,7 @@ struct plan_options {
     int64_t faults_us;               /* how long faults go on; 0: for a few failovers */
     const struct programs *programs; /* borrowed; NULL: the built-in election */
     int64_t max_downtime_us;         /* 0: any */
+    int64_t recover_us;              /* of the built-in election; 0: only its own bounds */
 
     /* Only for programs. */
     struct program_profile profile;

@@ -22,6 +22,7 @@
 #include "core/election/timers.h"
 #include "core/scenario/scenario.h"
 #include "report/command_line.h"
+#include "report/option_needs.h"
 #include "report/phrases.h"
 #include "runtime/session/setup.h"
 #include "runtime/threads/sys.h"
@@ -239,10 +240,11 @@ static void add_repetition(struct results *results, const struct survey_row *row
     const int64_t planned_us = row->trial.planned_us;
     const bool needs_length = trial_goes_by_lease(row->plan.fault) && row->plan.times.for_us == 0 &&
                               planned_us > 0 && planned_us != TRIAL_GUESS_US;
-    const char *length = text_temp("fault-time=%s", short_duration(planned_us).data);
+    const struct short_text length = short_duration(planned_us);
     const struct line_changes changes = {
-        .without = { "only" },
-        .with = { { "only", row->plan.fault->name }, { needs_length ? "set" : NULL, length } },
+        .with = { { "only", row->plan.fault->name },
+                  { needs_length ? "fault-time" : NULL, length.data, .is_setting = true } },
+        .unmet_needs = UNMET_UNLESS(LINK_CUT, text_equal(row->plan.fault->name, "link-cut")),
     };
 
     entry->repeat = results_command(results, &changes);

@@ -315,7 +315,7 @@ static const char *while_left_alone(struct service_trial *self, const struct mon
     follow_outage(self, monitor, now_us);
     plan(self);
 
-    wait_for(self, "the end of the time without a fault", work->ready_us + quiet_us(self));
+    wait_for(self, "the baseline measurement", work->ready_us + quiet_us(self));
     if (now_us < self->limit_us)
         return "";
     if (has_violation(monitor))

@@ -156,7 +156,7 @@ static struct entry *add_entry(const struct failed_seed *self, const struct camp
 
     const bool is_lasting =
         self->request->lasting == LASTING_YES && self->plan->aimed->leaves_faults;
-    test_add_repeat(results, entry, "random", entry->seed, is_lasting ? "lasting=only" : NULL);
+    test_add_repeat(results, entry, SEARCH_RANDOM, entry->seed, is_lasting ? "only" : NULL);
     return entry;
 }
 

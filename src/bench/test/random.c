@@ -281,7 +281,7 @@ static void measure_profile(struct random_search *self, struct plan_options *opt
                               ? run_entry_add(results, run, RANDOM_GROUP)
                               : NULL;
     if (entry != NULL && has_failed) {
-        test_add_repeat(results, entry, "random", self->request->seeds.first, NULL);
+        test_add_repeat(results, entry, SEARCH_RANDOM, self->request->seeds.first, NULL);
         reporter_take(self->reporter, entry, run);
     }
 
@@ -339,6 +339,7 @@ static struct plan_options options_of(const struct test_request *request) {
         .broken = request->settings->broken,
         .timers = request->settings->timers,
         .max_downtime_us = request->settings->max_downtime_us,
+        .recover_us = request->settings->programs.recover_us,
         .faults_us = request->faults_us,
         .messages = request->tells,
         .message_count = request->tell_count,

@@ -158,7 +158,7 @@ static void take(struct campaign *campaign, struct campaign_run *run) {
 
     const bool has_failed = entry->exit == EXIT_VIOLATED;
     if (has_failed)
-        test_add_repeat(results, entry, "scenarios", entry->seed, NULL);
+        test_add_repeat(results, entry, SEARCH_SCENARIOS, entry->seed, NULL);
 
     reporter_take(self->reporter, entry,
                   has_failed || self->reporter->request.keep != NULL ? run : NULL);

@@ -219,7 +219,7 @@ static void report_failure(struct cluster_search *self) {
 
     entry->remarks = results_copy(results, remarks.data);
     entry->reason = reason_of(results, self->shown);
-    test_add_repeat(results, entry, "random", entry->seed, NULL);
+    test_add_repeat(results, entry, SEARCH_RANDOM, entry->seed, NULL);
     hand_in(self, entry, self->shown);
 }
 

@@ -73,6 +73,10 @@ static enum campaign_next next(struct campaign *campaign, struct campaign_run *r
     settings.engine = ENGINE_SIM;
     settings.given |= SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE);
 
+    /* The model's time is not that of the user's limits. */
+    settings_forget(&settings, SETTING_RECOVER);
+    settings_forget(&settings, SETTING_MAX_DOWNTIME);
+
     struct diagnostics wrong;
     const bool is_valid = setup_header(&settings, NULL, NULL, &run->spec.header, &wrong);
     ENSURE(is_valid);
@@ -182,13 +186,14 @@ static void play(const struct campaign *campaign, struct campaign_run *run) {
 
 static const char *repeat_command(const struct model_search *self, const struct check *check) {
     struct results *results = &self->reporter->results;
-    const char *states = text_temp("states=%" PRIu64, check->request.limits.states_max);
+    const char *states = text_temp("%" PRIu64, check->request.limits.states_max);
     const struct line_changes changes = {
-        .without = { "only", "nodes", "time", "seed", "seeds" },
+        .without = { "time" },
         .with = { { "only", "model" },
                   { "nodes", text_temp("%d", check->request.config.elect.nodes) },
                   { check->request.limits.jobs == 1 ? "jobs" : NULL, "1" },
-                  { is_alone(self->request) ? NULL : "set", states } },
+                  { is_alone(self->request) ? NULL : "states", states, .is_setting = true } },
+        .unmet_needs = test_unmet_needs(1u << SEARCH_MODEL, check->header.subject),
     };
 
     return results_command(results, &changes);

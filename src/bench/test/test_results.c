@@ -285,11 +285,15 @@ static void add_coverage(const struct results *results, enum audience audience,
     }
     add_list(out, "Covered", covered.data);
 
+    /* If nothing has run, only what was left out on purpose is worth a line. */
+    const bool has_run = covered.length > 0;
     struct text gaps = text_local(2 * WORDS_BYTES);
     describe_waived(results, &gaps);
-    describe_unchecked(results, &gaps);
+    if (has_run)
+        describe_unchecked(results, &gaps);
     describe_skipped(results, &gaps);
-    text_add(&gaps, results->notes);
+    if (has_run)
+        text_add(&gaps, results->notes);
     add_list(out, "Not covered", gaps.data);
 
     struct text details = text_local(WORDS_BYTES);
@@ -347,7 +351,11 @@ static void describe(const struct results *results, enum audience audience, stru
         sections_add_title(out, text_temp("Test of %s", results->subject), "");
         sections_add_verdict(out, results->exit, results->reason);
         repeat_add_command(out, results->command, NULL);
-    } else {
+    }
+
+    /* A failure ends the output only if its verdict is that of the whole command. */
+    if (audience != FOR_REPORT &&
+        (worst == NULL || (worst->exit != results->exit && results->exit < EXIT_SIGNAL_BASE))) {
         document_add(out, BLOCK_RESULT, "%s\t%s: %s", verdict_word(results->exit), results->subject,
                      results->reason);
     }

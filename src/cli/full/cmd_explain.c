@@ -8,6 +8,7 @@
 #include "cli/full/explain_why.h"
 #include "cli/narrator.h"
 #include "cli/option_row.h"
+#include "cli/option_rules.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
 #include "core/base/error.h"
@@ -34,23 +35,29 @@ static const struct option_row output_options[] = {
     REPORT_OPTION,
     FORCE_OPTION,
     QUIET_OPTION,
-    { "verbose", "", "tell everything; -vv prints every event of a trace", .letter = 'v' },
+    { "verbose", "", "tell everything; -vv prints every event of a trace", .letter = 'v',
+      .needs = NEEDS(FILES), .not_with = "quiet" },
     { 0 },
 };
 
 static const struct option_row trace_options[] = {
     JUDGE_OPTION,
-    { "at", "DUR", "say why each node leads or does not at this time", .type = TAKES_DURATION },
-    { "node", "X", .help = "say it of this node only; without --at, at the end" },
+    { "at", "DUR", "say why each node leads or does not at this time", TAKES_DURATION,
+      .needs = NEEDS(TRACES), .not_with = "event" },
+    { "node", "X", "say it of this node only; without --at, at the end", .needs = NEEDS(TRACES),
+      .not_with = "event" },
     { "event", "N", "say why the event with this number (`seq`) happened", TAKES_NUMBER,
-      .is_setting = true, .min = 1, .max = UINT64_MAX },
+      .is_setting = true, .min = 1, .max = UINT64_MAX, .needs = NEEDS(TRACES) },
     { 0 },
 };
 
 static const struct option_row log_options[] = {
-    { "system", "NAME", .help = "which system, if the logs are of several, such as etcd" },
-    { "group", "NAME", .help = "which queue, stream or lease, if the logs have several" },
-    { "rules", "FILE", .help = "what your own lines mean (ringleader help log-rules)" },
+    { "system", "NAME", .help = "which system, if the logs are of several, such as etcd",
+      .needs = NEEDS(FILES) | NEEDS(LOGS) },
+    { "group", "NAME", .help = "which queue, stream or lease, if the logs have several",
+      .needs = NEEDS(FILES) | NEEDS(LOGS) },
+    { "rules", "FILE", .help = "what your own lines mean (ringleader help log-rules)",
+      .needs = NEEDS(LOGS) },
     { "line", "LINE", .help = "say how this line of a log is understood" },
     { 0 },
 };
@@ -58,13 +65,19 @@ static const struct option_row log_options[] = {
 /* ---- logs ---- */
 
 /* Answers --line: prints how the rules for logs understand the given line. */
-static enum err explain_line(const struct options *options, struct err_info *info) {
+static int explain_line(const struct options *options) {
+    if (options->operand_count > 0 && !text_equal(options->operands[0], "-"))
+        return setup_refuse("give either --line or `%.100s`", options->operands[0]);
+    if (options_check_needs(options, NEEDS(FILES) | NEEDS(TRACES) | NEEDS(VERDICT)) != EXIT_HOLDS)
+        return EXIT_USAGE;
+
     struct log_reader *reader;
-    enum err err = logs_load(&reader, options_text(options, "rules"), info);
+    struct err_info info = { "" };
+    enum err err = logs_load(&reader, options_text(options, "rules"), &info);
     if (err == ERR_NONE)
-        err = one_line_explain(reader, options_text(options, "line"), info);
+        err = one_line_explain(reader, options_text(options, "line"), &info);
     log_reader_close(reader);
-    return err;
+    return exit_code_report(err, &info);
 }
 
 static enum err print_account(const struct analysis *analysis, const struct options *options) {
@@ -143,9 +156,6 @@ static int tell_traces(struct explain_input *input, const struct options *option
         .wants_rules = options_has(options, "verbose"),
     };
     const bool asks_moment = options_has(options, "at") || question.node != NULL;
-    if (asks_moment && question.event > 0)
-        return setup_refuse(
-            "explain: --set event asks about one event; --at and --node about a moment");
 
     struct traces_request request = {
         .limits = &options->settings,
@@ -162,32 +172,16 @@ static int tell_traces(struct explain_input *input, const struct options *option
 
 /* ---- the command ---- */
 
-static const struct option_row *first_given(const struct options *options,
-                                            const struct option_row *row) {
-    while (row->name != NULL && !options_has(options, row->name))
-        row++;
-    return row->name != NULL ? row : NULL;
-}
-
-static const struct option_row *first_for_traces(const struct options *options) {
-    for (enum setting i = 0; i < settings_count(); i++) {
-        if (settings_have(&options->settings, i))
-            return option_of_setting(i);
-    }
-
-    return first_given(options, trace_options);
-}
-
 static int tell_input(struct explain_input *input, const struct options *options) {
-    const struct option_row *row = first_given(options, log_options);
-    if (row != NULL && input->reader == NULL)
-        return setup_refuse("explain: --%s is only for log files", row->name);
+    /* With logs, all that --quiet hides is the notice that a report was written. */
+    const unsigned unmet =
+        UNMET_UNLESS(TRACES, input->is_of_traces) | UNMET_UNLESS(LOGS, input->reader != NULL) |
+        UNMET_UNLESS(VERDICT, input->reader == NULL || options_has(options, "report"));
+    if (options_check_needs(options, unmet) != EXIT_HOLDS)
+        return EXIT_USAGE;
+
     if (input->is_of_traces)
         return tell_traces(input, options);
-
-    row = first_for_traces(options);
-    if (row != NULL)
-        return setup_refuse("explain: %s%s is only for traces", option_row_prefix(row), row->name);
     if (input->reader != NULL)
         return tell_logs(input->analysis, options);
 
@@ -198,7 +192,7 @@ static int tell_input(struct explain_input *input, const struct options *options
 static int explain_main(const struct options *options) {
     struct err_info info = { "" };
     if (options_has(options, "line"))
-        return exit_code_report(explain_line(options, &info), &info);
+        return explain_line(options);
     if (options->operand_count == 0)
         return setup_refuse("explain: expected log files, traces, saved results or a folder, or "
                             "one of them on stdin (ringleader explain --help)");
@@ -231,5 +225,6 @@ const struct subcommand cmd_explain = {
     .summary = "tell what happened, from logs, traces or saved results",
     .options = { trace_options, log_options, output_options },
     .settings = TRACE_LIMITS,
+    .restricted = { TRACE_LIMITS, NEEDS(TRACES) },
     .main = explain_main,
 };

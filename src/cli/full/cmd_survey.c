@@ -7,6 +7,7 @@
 #include "cli/campaign_options.h"
 #include "cli/full/commands.h"
 #include "cli/option_row.h"
+#include "cli/option_rules.h"
 #include "cli/options.h"
 #include "runtime/io/output.h"
 #include "runtime/session/setup.h"
@@ -26,7 +27,7 @@ static const struct option_row survey_options[] = {
     { "only", "FAULT", "measure only these faults, such as kill,partition,pause", TAKES_WORDS,
       .word = survey_fault_name },
     { "links", "N", "give link-cut at most N rows (default: one for each link that differs)",
-      TAKES_NUMBER, .min = 1, .max = LINKS_MAX, .is_setting = true },
+      TAKES_NUMBER, .min = 1, .max = LINKS_MAX, .is_setting = true, .needs = NEEDS(LINK_CUT) },
     REPEAT_OPTION,
     CLUSTER_JOBS_OPTION,
     SHARD_OPTION,
@@ -36,7 +37,7 @@ static const struct option_row survey_options[] = {
     KEEP_RUNS_OPTION,
     FORCE_OPTION,
     { "quiet", "", "show no progress", .letter = 'q' },
-    { "verbose", "", "also tell what each fault did", .letter = 'v' },
+    { "verbose", "", "also tell what each fault did", .letter = 'v', .needs = NEEDS(TEXT) },
     { 0 },
 };
 
@@ -77,6 +78,15 @@ static int choose_faults(const struct options *options, struct survey_request *r
     return EXIT_HOLDS;
 }
 
+static int check_needs(const struct options *options, const struct survey_request *request) {
+    bool cuts_links = false;
+    for (int i = 0; i < request->fault_count; i++)
+        cuts_links |= text_equal(request->fault[i]->name, "link-cut");
+
+    const unsigned unmet = options_unmet_needs(options, request->spec.header.subject);
+    return options_check_needs(options, unmet | UNMET_UNLESS(LINK_CUT, cuts_links));
+}
+
 static int check_traces(const struct survey_request *request) {
     if (strchr(request->output.trace, '%') == NULL)
         return setup_refuse("--trace: FILE must contain %%, which becomes the fault's name");
@@ -109,6 +119,8 @@ static int survey_main(const struct options *options) {
     int code = make_header(options, &request.spec.header);
     if (code == EXIT_HOLDS)
         code = choose_faults(options, &request);
+    if (code == EXIT_HOLDS)
+        code = check_needs(options, &request);
     if (code == EXIT_HOLDS && request.output.trace != NULL)
         code = check_traces(&request);
 

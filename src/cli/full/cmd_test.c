@@ -2,11 +2,13 @@
 #include <string.h>
 
 #include "bench/test/search.h"
+#include "bench/test/search_model.h"
 #include "bench/test/test.h"
 #include "campaign/reporter.h"
 #include "cli/campaign_options.h"
 #include "cli/full/model_options.h"
 #include "cli/option_row.h"
+#include "cli/option_rules.h"
 #include "cli/options.h"
 #include "cli/parse.h"
 #include "cli/subcommands.h"
@@ -29,6 +31,12 @@
 #define CLUSTERS_TIME_MINUTES 10
 #define CLUSTERS_TIME_PERIODS 60 /* of --every, if that is longer */
 
+/* The model checker counts time in ticks of its own, so these mean nothing to it. */
+#define SETTINGS_OF_TIME                                                                           \
+    (SETTING_BIT(HOP) | SETTING_BIT(HEARTBEAT) | SETTING_BIT(LEASE) | SETTING_BIT(VOTE_TIMEOUT) |  \
+     SETTING_BIT(PRE_VOTE_INTERVAL) | SETTING_BIT(HOP_TIMEOUT) | SETTING_BIT(DRIFT) |              \
+     SETTING_BIT(OVERLAP) | SETTING_BIT(RECOVER) | SETTING_BIT(MAX_DOWNTIME))
+
 static const struct option_row test_options[] = {
     { "time", "DUR",
       "how long to search (default: " TEXT_OF(SIMULATED_TIME_S) "s; for real clusters " TEXT_OF(
@@ -38,19 +46,22 @@ static const struct option_row test_options[] = {
       .words = WORD_LIST("scenarios", "random", "model") },
     { "nodes", "N|A..B", "2 to 10 nodes, or a range to draw from", TAKES_RANGE, 'n',
       .preset = "2..10", .min = NODES_MIN, .max = NODES_MAX },
-    { "seed", "S", "play the random faults of this one seed", TAKES_NUMBER, .max = UINT64_MAX - 1 },
+    { "seed", "S", "play the random faults of this one seed", TAKES_NUMBER, .max = UINT64_MAX - 1,
+      .needs = NEEDS(TIMED_RUNS) },
     { "seeds", "A..B", "play those of all these seeds, however long it takes", TAKES_RANGE,
-      .max = UINT64_MAX - 1 },
-    { "tell", "MESSAGE", "JSON that programs may get at any time (repeatable)",
-      .type = TAKES_TEXTS },
+      .max = UINT64_MAX - 1, .needs = NEEDS(RANDOM), .not_with = "seed" },
+    { "tell", "MESSAGE", "JSON that programs may get at any time (repeatable)", TAKES_TEXTS,
+      .needs = NEEDS(SIMULATED) | NEEDS(PROGRAM) | NEEDS(SEARCH) },
     { "lasting", "no|yes|only",
       "give programs cuts and crashes that are never repaired (default: with --recover)",
-      TAKES_WORD, .words = WORD_LIST("no", "yes", "only"), .is_setting = true },
+      TAKES_WORD, .words = WORD_LIST("no", "yes", "only"), .is_setting = true,
+      .needs = NEEDS(SIMULATED) | NEEDS(PROGRAM) | NEEDS(RANDOM) },
     { "fault-time", "DUR",
       "how long the faults of a simulated run go on (default: a few failovers)", TAKES_DURATION,
-      .min = 1, .is_setting = true },
+      .min = 1, .is_setting = true,
+      .needs = NEEDS(SIMULATED) | NEEDS(SEARCH) | NEEDS(RANDOM_OR_PROGRAM) },
     { "shrink", "yes|no", "with no, a failure is told as it was found", TAKES_WORD,
-      .words = WORD_LIST("yes", "no"), .is_setting = true },
+      .words = WORD_LIST("yes", "no"), .is_setting = true, .needs = NEEDS(SEARCH) },
     CLUSTER_JOBS_OPTION,
     SHARD_OPTION,
     JUDGE_OPTION,
@@ -60,7 +71,8 @@ static const struct option_row test_options[] = {
     { "keep", "DIR", .help = "keep the failure in this folder" },
     FORCE_OPTION,
     QUIET_OPTION,
-    { "verbose", "", "the worst numbers, and what was never seen", .letter = 'v' },
+    { "verbose", "", "the worst numbers, and what was never seen", .letter = 'v',
+      .needs = NEEDS(TEXT) },
     { 0 },
 };
 
@@ -152,9 +164,6 @@ static int check_trace(const struct options *options) {
 
 /* Each must be one line with a JSON object that has a "type". */
 static int check_tells(const struct test_request *request) {
-    if (request->tell_count > 0 && !settings_have_command(request->settings))
-        return setup_refuse("--tell needs a program for the nodes: ringleader ... -- PROGRAM");
-
     for (int i = 0; i < request->tell_count; i++) {
         const char *text = request->tells[i];
         struct reader reader;
@@ -171,18 +180,10 @@ static int check_tells(const struct test_request *request) {
 }
 
 static int prepare_clusters(const struct options *options, struct test_request *request) {
-    static const char *const simulated[] = { "fault-time", "tell", "lasting" };
     struct settings settings = options->settings;
-
-    const char *refused = settings.programs.stable ? "stable" : NULL;
-    for (size_t i = 0; i < COUNT_OF(simulated); i++) {
-        if (options_has(options, simulated[i]))
-            refused = simulated[i];
-    }
-
-    if (refused != NULL)
-        return setup_refuse("test: `%s` is for simulations, not for a real system or a service",
-                            refused);
+    if (settings.programs.stable)
+        return setup_refuse(
+            "test: `stable` is for simulations, not for a real system or a service");
     if (request->searches != 1 << SEARCH_RANDOM)
         return setup_refuse("test: a real system or a service gets only random faults");
     if (request->has_nodes && request->nodes.first != request->nodes.last)
@@ -200,9 +201,6 @@ static int prepare_clusters(const struct options *options, struct test_request *
 
 static int prepare_simulation(const struct options *options, struct test_request *request) {
     struct settings settings = options->settings;
-    if (options_has(options, "lasting") && !settings_have_command(&settings))
-        return setup_refuse(
-            "test: `lasting` is for programs; the built-in election always gets such faults");
     if (request->lasting != LASTING_NO && request->faults_us > 0)
         return setup_refuse("test: `fault-time` ends all faults, so it cannot go with `lasting`");
 
@@ -225,16 +223,24 @@ static int prepare_simulation(const struct options *options, struct test_request
 
 /* ---- the command ---- */
 
-static int test_main(const struct options *options) {
-    if (options_has(options, "seed") && options_has(options, "seeds"))
-        return setup_refuse("test: --seed and --seeds: give one of them");
+static unsigned unmet_needs(const struct options *options, const struct test_request *request) {
+    const struct subject *subject = subject_meant(&options->settings);
+    const struct number_range model_nodes = search_model_nodes(request);
 
+    return options_unmet_needs(options, subject) | test_unmet_needs(request->searches, subject) |
+           UNMET_UNLESS(MODEL, model_nodes.first <= model_nodes.last);
+}
+
+static int test_main(const struct options *options) {
     struct model_request model;
     struct test_request request = read_request(options);
     request.model = &model;
 
-    int refusal = (is_real(options) ? prepare_clusters : prepare_simulation)(options, &request);
+    const unsigned unmet = unmet_needs(options, &request);
+    int refusal = options_check_needs(options, unmet);
     if (refusal == EXIT_HOLDS)
+        refusal = (is_real(options) ? prepare_clusters : prepare_simulation)(options, &request);
+    if (refusal == EXIT_HOLDS && (unmet & NEEDS(MODEL)) == 0)
         refusal = model_options_read(options, &request, &model);
     if (refusal == EXIT_HOLDS)
         refusal = check_trace(options);
@@ -260,6 +266,7 @@ const struct subcommand cmd_test = {
     .options = { test_options, model_options },
     .settings = ALL_SETTINGS &
                 ~(SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE) | SETTING_BIT(RING)),
+    .restricted = { SETTINGS_OF_TIME, NEEDS(TIMED_RUNS) },
     .takes_program = true,
     .has_verdict = true,
     .own_defaults = own_defaults,

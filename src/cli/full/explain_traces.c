@@ -256,12 +256,16 @@ static enum err explain_next(struct explain_input *input, const struct traces_re
     struct err_info refusal = { "" };
     enum err err = explain_input_next_trace(input, &trace, &run->spec.source, &refusal);
     text_copy(run->name, sizeof run->name, run->spec.source);
-    if (err == ERR_NONE)
-        err = judge(self, &trace);
-    if (err != ERR_NONE)
-        run_result_of_error(err, &refusal, &run->result);
+    if (err == ERR_NONE && !setup_check_limits(request->limits, &trace.header, info)) {
+        err = ERR_USAGE;
+    } else {
+        if (err == ERR_NONE)
+            err = judge(self, &trace);
+        if (err != ERR_NONE)
+            run_result_of_error(err, &refusal, &run->result);
 
-    err = tell(self, reporter, info);
+        err = tell(self, reporter, info);
+    }
 
     trace_source_close(&trace);
     history_close(&self->history);

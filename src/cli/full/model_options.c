@@ -18,32 +18,48 @@ enum { FIRST_PASS = 50000 };   /* states of programs: about a tenth of a second 
 enum { BASE_BYTES = 6 << 20 }; /* resident beside the search */
 #define STATES_MAX (UINT32_MAX / 2)
 
-#define SETTING(name, argument, help, ...)                                                         \
-    { name, argument, "model check: " help, .is_setting = true, .type = __VA_ARGS__ }
+#define SETTING_FOR(nodes, name, argument, help, ...)                                              \
+    {                                                                                              \
+        name, argument, "model check: " help, .is_setting = true, .needs = NEEDS(MODEL) | (nodes), \
+                                              .type = __VA_ARGS__                                  \
+    }
+#define SETTING(...) SETTING_FOR(0, __VA_ARGS__)
+
+/* The model of programs does not have these faults. */
+enum { ELECTION_BOUNDS = 1 << BOUND_PAUSES | 1 << BOUND_PARTITIONS | 1 << BOUND_CUTS };
 
 const struct option_row model_options[] = {
 /* clang-format off */
 #define X(symbol, name, count, help) \
-    SETTING(name, "K", help, TAKES_NUMBER, .max = BOUND_MAX, .preset = #count, \
+    SETTING_FOR((ELECTION_BOUNDS >> BOUND_##symbol & 1) != 0 ? NEEDS(ELECTION) : 0, \
+            name, "K", help, TAKES_NUMBER, .max = BOUND_MAX, .preset = #count, \
             .program_preset = BOUND_##symbol == BOUND_DUPLICATES ? "1" : NULL),
     BOUNDS(X)
 #undef X
-    SETTING("tells", "K", "messages of --tell that are sent",
-            TAKES_NUMBER, .max = BOUND_MAX, .preset = "3"),
+    SETTING_FOR(NEEDS(PROGRAM),
+            "tells", "K", "messages of --tell that are sent",
+            TAKES_NUMBER, .max = BOUND_MAX, .preset = "3", .only_with = WORD_LIST("tell")),
     SETTING("terms", "T", "how far terms may be apart; for programs the highest term (default: "
             "that after each node has been a candidate " TEXT_OF(ELECTION_TRIES) " times)",
             TAKES_NUMBER, .min = 1, .max = EXPLORE_TERMS_MAX),
     SETTING("channel", "K", "messages that may wait for a paused node, or on a program's link",
             TAKES_NUMBER, .min = 1, .max = CHANNEL_MAX, .preset = "2"),
-    SETTING("hop-ticks", "K", "the delay of a hop", TAKES_NUMBER, .max = DELAY_TICKS_MAX),
-    SETTING("lease-ticks", "K", "the length of a lease", TAKES_NUMBER, .min = 1, .max = 50),
-    SETTING("clocks", "exact|drift", "with drift, each clock is 20% fast or slow",
+    SETTING_FOR(NEEDS(ELECTION),
+            "hop-ticks", "K", "the delay of a hop", TAKES_NUMBER, .max = DELAY_TICKS_MAX),
+    SETTING_FOR(NEEDS(ELECTION),
+            "lease-ticks", "K", "the length of a lease", TAKES_NUMBER, .min = 1, .max = 50),
+    SETTING_FOR(NEEDS(ELECTION),
+            "clocks", "exact|drift", "with drift, each clock is 20% fast or slow",
             TAKES_WORD, .words = WORD_LIST("exact", "drift"), .preset = "exact"),
-    SETTING("start", "boot|any", "begin when the nodes boot, or in any local states",
+    SETTING_FOR(NEEDS(ELECTION),
+            "start", "boot|any", "begin when the nodes boot, or in any local states",
             TAKES_WORD, .words = WORD_LIST("boot", "any"), .preset = "boot"),
-    SETTING("between-ticks", "", "faults begin and end only between two ticks", TAKES_TEXT),
-    SETTING("whole-answers", "", "programs crash only between two answers", TAKES_TEXT),
-    SETTING("liveness", "", "a leader must be elected once the faults stop", TAKES_TEXT),
+    SETTING_FOR(NEEDS(ELECTION),
+            "between-ticks", "", "faults begin and end only between two ticks", TAKES_TEXT),
+    SETTING_FOR(NEEDS(PROGRAM),
+            "whole-answers", "", "programs crash only between two answers", TAKES_TEXT),
+    SETTING_FOR(NEEDS(ELECTION),
+            "liveness", "", "a leader must be elected once the faults stop", TAKES_TEXT),
     SETTING("property", "P", "check only this property (repeatable)", TAKES_PROPERTIES,
             .words = WORD_LIST("election-safety", "single-leader", "vote-and-term",
                                "quorum-certificate", "lease-within-votes", "known-leader",
@@ -59,13 +75,6 @@ const struct option_row model_options[] = {
 
 static uint8_t small_number(const struct options *options, const char *name) {
     return (uint8_t)options_value(options, name).number;
-}
-
-/* Returns the first of these settings that was given, or NULL. */
-static const char *find_given(const struct options *options, const char *const *name) {
-    while (*name != NULL && !options_has(options, *name))
-        name++;
-    return *name;
 }
 
 /* Returns --jobs, or else one for each core, but at most SEARCH_JOBS_MAX. */
@@ -93,18 +102,9 @@ static struct search_limits read_limits(const struct options *options) {
 
 static int read_for_programs(const struct options *options, const struct test_request *test,
                              struct explore_config *out) {
-    const char *unfit =
-        find_given(options, WORD_LIST("pauses", "partitions", "cuts", "hop-ticks", "lease-ticks",
-                                      "clocks", "start", "between-ticks"));
-    if (unfit != NULL)
-        return setup_refuse("test: --set %s is for the built-in election; programs have kills, "
-                            "losses, duplicates, late and resigns",
-                            unfit);
     if ((options_word_bits(options, "property", 0) & ~(uint64_t)PROGRAM_CHECK_PROPERTIES) != 0)
         return setup_refuse("test: --set property: programs have election-safety, single-leader, "
                             "vote-and-term, known-leader and recovery");
-    if (options_has(options, "tells") && test->tell_count == 0)
-        return setup_refuse("test: --set tells needs a message: give --tell, too");
 
     out->highest_term = (uint8_t)options_number(options, "terms", 0);
     out->whole_answers = options_has(options, "whole-answers");
@@ -122,10 +122,6 @@ static int read_for_programs(const struct options *options, const struct test_re
 
 static int read_for_election(const struct options *options, const struct test_request *test,
                              struct explore_config *out) {
-    const char *unfit = find_given(options, WORD_LIST("tells", "whole-answers"));
-    if (unfit != NULL)
-        return setup_refuse("test: --set %s needs a program for the nodes: -- PROGRAM", unfit);
-
     out->elect.policy = test->spec.header.elect.policy;
     out->elect.broken = test->spec.header.elect.broken;
     out->term_spread = (uint8_t)options_number(options, "terms", EXPLORE_TERMS_MAX);
@@ -145,22 +141,9 @@ static int read_for_election(const struct options *options, const struct test_re
     return EXIT_HOLDS;
 }
 
-static int refuse_all(const struct options *options) {
-    for (const struct option_row *row = model_options; row->name != NULL; row++) {
-        if (options_has(options, row->name))
-            return setup_refuse("test: --set %s is for the model checker, which has no part in "
-                                "this test",
-                                row->name);
-    }
-
-    return EXIT_HOLDS;
-}
-
 int model_options_read(const struct options *options, const struct test_request *test,
                        struct model_request *out) {
     const struct number_range nodes = search_model_nodes(test);
-    if ((test->searches >> SEARCH_MODEL & 1) == 0 || nodes.first > nodes.last)
-        return refuse_all(options);
     if (nodes.last > EXPLORE_NODES_MAX)
         return setup_refuse("test: the model checker takes at most %d nodes", EXPLORE_NODES_MAX);
 

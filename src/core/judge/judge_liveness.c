@@ -11,6 +11,8 @@
  * membership and P+H+R for a joining node.  Time counts from when the last delayed message is in.
  * In a half-connected ring some node leads within the long bound and keeps leading, though it need
  * not serve every node.  Heartbeats are always lost there, so this needs L >= 2H+R.
+ * With `recover`, a node of that group must also lead so soon after the disturbance, and no bound
+ * is shorter than that.
  *
  * L2 (start).  If all start together and nothing else happens, there is a lease within 2R + N*D.
  *
@@ -51,6 +53,8 @@ void judge_liveness_init(struct monitor *monitor) {
         .agreed = NODE_NONE,
         .steady = NODE_NONE,
         .deadline_us = TIME_NEVER,
+        .recover_us = monitor->header.programs.recover_us,
+        .leader_due_us = TIME_NEVER,
         .start_deadline_us =
             judged ? 2 * timers->ring_us + elect->nodes * timers->stagger_us : TIME_NEVER,
         .late_us = TIME_PAST,
@@ -137,7 +141,41 @@ static void begin_phase(struct judge_liveness *self, const struct state *state,
     /* Messages from before the fault ended may still be on their way. */
     if (self->late_us > state->now_us)
         self->bound_us += self->late_us - state->now_us;
+    self->bound_us = time_max(self->bound_us, self->recover_us);
     self->deadline_us = state->now_us + self->bound_us;
+    if (self->recover_us > 0)
+        self->leader_due_us = state->now_us + self->recover_us;
+}
+
+static int64_t next_limit_check_us(const struct judge_liveness *self) {
+    return self->deadline_us != TIME_NEVER ? self->leader_due_us : TIME_NEVER;
+}
+
+/* Checks `recover`.  A lease may date from before the fault, so it counts only until it expires. */
+static void check_recover_limit(struct monitor *monitor) {
+    struct judge_liveness *self = &monitor->liveness;
+    const struct state *state = &monitor->state;
+
+    while (violations_is_overdue(&monitor->found, next_limit_check_us(self))) {
+        const uint8_t leader = state_leader(state, self->leader_due_us);
+        if (set_has(self->half_connected ? state_awake(state) : quorum_group(state), leader)) {
+            self->leader_due_us = time_max(state->node[leader].lease_us, self->leader_due_us + 1);
+            continue;
+        }
+
+        self->bound_us = self->recover_us;
+        self->deadline_us = TIME_NEVER;
+        violations_add_overdue(&monitor->found, self->leader_due_us, PROPERTY_L1,
+                               "a quorum is connected, but has no leader within %s",
+                               short_time(self->recover_us).data);
+    }
+}
+
+/* A change of membership begins a phase, but is no fault: it does not restart `recover`. */
+static void begin_membership_phase(struct judge_liveness *self, const struct state *state) {
+    const int64_t due_us = next_limit_check_us(self);
+    begin_phase(self, state, ANY_DISTURBANCE);
+    self->leader_due_us = time_min(self->leader_due_us, due_us);
 }
 
 /* Begins a phase after a fault began or ended.  Running leases may date from before, so L3
@@ -173,6 +211,8 @@ static void report_unsteady(struct monitor *monitor, uint8_t node, const char *w
 void judge_liveness_time(struct monitor *monitor) {
     struct judge_liveness *self = &monitor->liveness;
     struct violations *found = &monitor->found;
+    check_recover_limit(monitor);
+
     const int64_t deadline_us = self->deadline_us;
     if (violations_is_overdue(found, deadline_us)) {
         const struct short_text bound = short_time(self->bound_us);
@@ -338,7 +378,7 @@ void judge_liveness_event(struct monitor *monitor, const struct event *event) {
          * nor to an event at the very time of a crash, which on_stop() has judged. */
         if (self->steady == NODE_NONE && state->now_us != self->crash_us)
             self->unsettled = true;
-        begin_phase(self, state, ANY_DISTURBANCE);
+        begin_membership_phase(self, state);
         break;
     default:
         break;
@@ -364,5 +404,6 @@ void judge_liveness_event(struct monitor *monitor, const struct event *event) {
     /* Until the next deadline, the monitor need not call this judge for messages or for time. */
     const int64_t lease_us =
         self->steady == NODE_NONE ? TIME_NEVER : state->node[self->steady].lease_us;
-    self->idle_until_us = time_min(lease_us, time_min(self->deadline_us, self->start_deadline_us));
+    const int64_t recovery_us = time_min(self->deadline_us, next_limit_check_us(self));
+    self->idle_until_us = time_min(lease_us, time_min(recovery_us, self->start_deadline_us));
 }

@@ -78,7 +78,9 @@ bool monitor_fails(const struct monitor *self, const struct event *violation) {
     const bool depends_on_load = property_is_liveness((enum property)violation->property) &&
                                  self->header.engine == ENGINE_THREADS &&
                                  self->state.subject->has_known_rules;
-    return !violation->expected && (!depends_on_load || self->strict_liveness);
+    const bool has_limit =
+        violation->property == PROPERTY_L1 && self->header.programs.recover_us > 0;
+    return !violation->expected && (!depends_on_load || has_limit || self->strict_liveness);
 }
 
 /* Returns how much a failed expectation or a violation says about a run.  A program that has failed

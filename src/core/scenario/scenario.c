@@ -540,16 +540,3 @@ struct node_set scenario_may_end(const struct scenario *self) {
 
     return set_minus(may_end, killed);
 }
-
-char scenario_line_end(const char *word) {
-    return strchr(word, '\n') != NULL ? '\n' : ';';
-}
-
-const char *scenario_next_line(const char *at, char end, struct text *out) {
-    for (; *at != '\0' && *at != end; at++) {
-        if (end == ';' && at[0] == '\\' && at[1] == ';')
-            at++;
-        text_add_char(out, *at);
-    }
-    return *at == '\0' ? at : at + 1;
-}

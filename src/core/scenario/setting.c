@@ -77,7 +77,9 @@ uint64_t settings_taken_by(const struct subject *subject) {
     if (!subject->has_known_rules)
         taken &= ~SETTINGS_OF_ELECTION;
     if (!subject->runs_command)
-        taken &= ~SETTING_BIT(NAMES);
+        taken &= ~SETTINGS_OF_COMMANDS;
+    if (subject->sends_packets)
+        taken &= ~SETTING_BIT(RING);
     if (!subject->speaks_node_protocol)
         taken &= ~SETTING_BIT(LEADER_SENDS);
 

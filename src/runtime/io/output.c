@@ -100,6 +100,32 @@ enum err output_try(const char *path, struct err_info *info) {
     return failure == 0 ? ERR_NONE : output_refuse(path, ERR_WRITE, strerror(failure), info);
 }
 
+enum err output_try_folder(const char *path, struct err_info *info) {
+    struct text nearest = text_local(PATH_MAX);
+    text_add(&nearest, path[0] == '/' ? "" : "./");
+    text_add(&nearest, path);
+    text_add(&nearest, "/");
+    int failure = nearest.cut ? ENAMETOOLONG : ENOENT;
+
+    /* The nearest folder that exists decides.  With the final slash, a file gives ENOTDIR. */
+    for (size_t end = nearest.length; path[0] != '\0' && failure == ENOENT && end > 0; end--) {
+        nearest.data[end] = '\0';
+        if (nearest.data[end - 1] == '/')
+            failure = access(nearest.data, W_OK | X_OK) == 0 ? 0 : errno;
+    }
+
+    return failure == 0 ? ERR_NONE : output_refuse(path, ERR_WRITE, strerror(failure), info);
+}
+
+void output_make_parents(const char *path, mode_t mode) {
+    for (const char *slash = strchr(path, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
+        struct text parent = text_local(PATH_MAX);
+        text_add_n(&parent, path, (size_t)(slash - path));
+        if (parent.length > 0 && !parent.cut)
+            (void)mkdir(parent.data, mode);
+    }
+}
+
 FILE *output_open(struct overwrite_policy policy, const char *path, enum output_kind kind,
                   struct err_info *info) {
     if (output_check(policy, path, kind, info) != ERR_NONE)

@@ -37,8 +37,8 @@ static bool is_record(const char *line, size_t bytes) {
     return event_keys > 1;
 }
 
-/* Reads ahead until `unread` holds the first line that is not empty, unless that is too long or
- * the file has none.  No line may have been taken yet. */
+/* Reads ahead until `unread` holds the first line that has more than a `{`, unless that is too long
+ * or the file has none.  No line may have been taken yet. */
 static enum err read_first_line(struct lines *self, struct err_info *info) {
     enum err err = ERR_NONE;
     bool ended = false, begun = false;
@@ -52,7 +52,7 @@ static enum err read_first_line(struct lines *self, struct err_info *info) {
         if (begun && c == '\n')
             break;
 
-        begun |= c != '\n' && c != '\r';
+        begun |= c != '\n' && c != '\r' && c != '{';
     }
 
     return err;
@@ -64,8 +64,10 @@ static bool has_results(const char *text, size_t bytes) {
     if (bytes == 0 || is_record(text, bytes))
         return false;
 
+    /* A JSON formatter may have put blanks or other members before the key. */
+    const char *mark = text[0] == '{' ? "\"" RESULTS_KEY "\":" : RESULTS_BEGIN;
     return (bytes >= strlen(progress) && memcmp(text, progress, strlen(progress)) == 0) ||
-           memmem(text, bytes, RESULTS_BEGIN, strlen(RESULTS_BEGIN)) != NULL;
+           memmem(text, bytes, mark, strlen(mark)) != NULL;
 }
 
 enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *out,

@@ -21,6 +21,7 @@
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
+#include "runtime/io/output.h"
 #include "runtime/program/launcher.h"
 #include "runtime/session/catalog.h"
 
@@ -237,16 +238,6 @@ enum err programs_open(struct err_info *info) {
     return err;
 }
 
-/* Makes the folders on a path in the launcher's folder.  A failure shows when the file is opened.
- */
-static void make_parents(char *path) {
-    for (char *at = path + strlen(programs_launcher.folder); (at = strchr(at + 1, '/')) != NULL;) {
-        *at = '\0';
-        (void)mkdir(path, 0777);
-        *at = '/';
-    }
-}
-
 enum err programs_unpack(const struct builtin *file, const char *ending, struct text *path,
                          struct err_info *info) {
     text_add(path, programs_launcher.folder);
@@ -254,7 +245,7 @@ enum err programs_unpack(const struct builtin *file, const char *ending, struct 
     ENSURE(pthread_mutex_lock(&lock) == 0);
     bool written = access(path->data, F_OK) == 0;
     if (!written)
-        make_parents(path->data);
+        output_make_parents(path->data, 0777);
     const int fd = written ? -1 : open(path->data, O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
 
     if (fd >= 0) {

@@ -98,8 +98,8 @@ static const struct subject *drop_not_inherited(const struct trace_header *first
 
     const struct subject *subject = subject_meant(all);
     all->given &= over->given | settings_taken_by(subject);
-    if (subject->has_known_rules)
-        all->given &= over->given | ~SETTING_BIT(VOTERS);
+    if (subject->has_known_rules && (all->quorum == QUORUM_NONE || all->unsafe))
+        all->given &= over->given | ~SETTING_BIT(RECOVER);
 
     return subject;
 }

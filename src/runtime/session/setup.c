@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "core/base/error.h"
+#include "core/base/hash.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
@@ -187,6 +188,7 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
     struct statement_error errors[ERRORS_SHOWN_MAX];
     add_errors(diagnostics, errors,
                scenario_parse(bytes, length, name.data, scenario, errors, ERRORS_SHOWN_MAX));
+    scenario->text_hash = hash_bytes(bytes, length);
     if (diagnostics->exit == EXIT_HOLDS)
         check_gallery(scenario, diagnostics);
     if (diagnostics->exit == EXIT_HOLDS)
@@ -194,6 +196,24 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
 
     free(scenario);
     return NULL;
+}
+
+/* If the text is a single line, replaces each `;` by a newline and each `\;` by `;`, in place.
+ * Returns the new length.  An oversized text is left for parse() to reject. */
+static size_t split_one_liner(char *bytes, size_t length) {
+    if (length == 0 || length > SCENARIO_BYTES_MAX || memchr(bytes, '\n', length - 1) != NULL)
+        return length;
+
+    size_t kept = 0;
+    for (size_t i = 0; i < length; i++) {
+        if (bytes[i] == '\\' && i + 1 < length && bytes[i + 1] == ';')
+            i++;
+        else if (bytes[i] == ';')
+            bytes[i] = '\n';
+        bytes[kept++] = bytes[i];
+    }
+
+    return kept;
 }
 
 bool setup_is_file(const char *path) {
@@ -245,6 +265,8 @@ struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
     struct scenario *scenario = NULL;
     size_t length;
     const int code = setup_read(path, loaded, LOADED_BYTES, &length);
+    if (text_equal(path, "-"))
+        length = split_one_liner(loaded, length);
     if (code == EXIT_HOLDS)
         scenario = parse(loaded, length, diagnostics);
     else
@@ -270,14 +292,10 @@ struct scenario *setup_load_written(const char *lines, struct diagnostics *diagn
     if (loaded == NULL)
         return NULL;
 
-    struct text text = text_in(loaded, LOADED_BYTES);
-    const char end = scenario_line_end(lines);
-    for (const char *at = lines; *at != '\0'; text_add_char(&text, '\n'))
-        at = scenario_next_line(at, end, &text);
+    const size_t length = strnlen(lines, LOADED_BYTES);
+    memcpy(loaded, lines, length);
 
-    /* If it did not fit, the excessive length makes parse() refuse it. */
-    struct scenario *scenario =
-        parse(text.data, text.cut ? LOADED_BYTES : text.length, diagnostics);
+    struct scenario *scenario = parse(loaded, split_one_liner(loaded, length), diagnostics);
     free(loaded);
     return scenario;
 }
@@ -373,11 +391,10 @@ static void name_owners(const struct subject *const *first, enum setting option,
     }
 }
 
-/* Says why this subject does not take an option. */
-static void explain_refusal(const struct settings *all, const struct subject *subject,
-                            enum setting option, struct err_info *why) {
-    const char *word = text_temp("%s%s", setting_prefix(option), setting_word(option));
-
+/* Says why this subject, whose nodes run `command`, does not take a setting.  `word` is its name as
+ * the user wrote it. */
+static void explain_refusal(const struct subject *subject, const char *command, enum setting option,
+                            const char *word, struct err_info *why) {
     /* The list of subjects goes from the general to the special.  The message names the more
      * special one of this subject and the first that takes the option. */
     const struct subject *const *owner = subjects_all();
@@ -387,54 +404,77 @@ static void explain_refusal(const struct settings *all, const struct subject *su
 
     if ((SETTINGS_OF_ELECTION >> option & 1) != 0)
         err_info_describe(why, "%s is a setting of the built-in election; the nodes run `%.300s`",
-                          word, all->programs.command);
+                          word, command);
     else if (!owner_is_later)
         err_info_describe(why, "%s is not for %s", word, usage_of(subject));
-    else if ((SETTINGS_OF_PROGRAMS >> option & 1) != 0)
+    else if ((SETTINGS_OF_COMMANDS >> option & 1) != 0)
         err_info_describe(why, "%s needs a program for the nodes: ringleader ... -- PROGRAM", word);
     else
         name_owners(owner, option, word, why);
 }
 
-/* Adds an error for the first option that does not apply to this subject. */
-static void check_options(const struct run_draft *draft, const struct subject *subject) {
-    for (enum setting i = 0; i < SETTINGS_MAX; i++) {
-        if (!settings_have(draft->options, i) || takes(subject, i))
-            continue;
+/* Does the subject take all these options?  If not, *why is about the first that it does not. */
+static bool takes_options(const struct subject *subject, const char *command,
+                          const struct settings *options, struct err_info *why) {
+    const uint64_t foreign = options->given & ~settings_taken_by(subject);
+    if (foreign == 0)
+        return true;
 
-        struct err_info why;
-        explain_refusal(&draft->settings, subject, i, &why);
-        diagnostics_add(draft->diagnostics, EXIT_USAGE, 0, 0, why.text);
-        return;
-    }
+    const enum setting first = (enum setting)__builtin_ctzll(foreign);
+    explain_refusal(subject, command, first,
+                    text_temp("%s%s", setting_prefix(first), setting_word(first)), why);
+    return false;
 }
 
-/* Adds an error if `voters` is given and does not fit the run.  Unlike most settings it is not
- * ignored in a file: the scenario would test something else than it says. */
-static void check_voters(const struct settings *all, const struct subject *subject,
-                         struct diagnostics *diagnostics) {
-    const uint32_t line = all->line[SETTING_VOTERS];
-    struct statement_error error;
-    if (set_is_empty(all->programs.voters))
-        return;
+/* The built-in election promises a leader only with a quorum and with safe timers. */
+static bool takes_recover(const struct trace_header *run, const struct settings *settings,
+                          struct err_info *why) {
+    if (!settings_have(settings, SETTING_RECOVER) || !run->subject->has_known_rules ||
+        (run->elect.policy != QUORUM_NONE && timers_broken(&run->elect.timers) == INEQUALITY_COUNT))
+        return true;
 
-    if (subject->has_known_rules)
-        diagnostics_add(diagnostics, EXIT_USAGE, line, 1, VOTERS_NEED_PROGRAM);
-    else if (!settings_check_voters(all, &error))
-        diagnostics_add(diagnostics, EXIT_USAGE, line, error.column, error.message);
+    return err_describe(why, false, "--recover cannot be checked with %s; try --max-downtime",
+                        run->elect.policy == QUORUM_NONE ? "--quorum none" : "unsafe timers");
 }
 
-/* Forgets the settings that are for other subjects, so that one scenario can serve several. */
+bool setup_check_limits(const struct settings *limits, const struct trace_header *run,
+                        struct err_info *why) {
+    return takes_options(run->subject, run->programs.command, limits, why) &&
+           takes_recover(run, limits, why);
+}
+
+/* Reports a setting of the scenario that the subject does not take.  It is an error if the run
+ * would check something else without it.  One that only tunes another subject gets a warning, so
+ * that a scenario can serve several; the built-in scenarios are written for that. */
+static void report_foreign(const struct run_draft *draft, const struct subject *subject,
+                           enum setting setting) {
+    const struct setting_info *row = setting_row(setting);
+    const uint32_t line = draft->settings.line[setting];
+    struct err_info why;
+    explain_refusal(subject, draft->settings.programs.command, setting,
+                    text_temp("`%s`", row->word), &why);
+
+    if (row->refusal != NULL)
+        diagnostics_add(draft->diagnostics, EXIT_USAGE, line, 1, row->refusal);
+    else if (row->property != NULL || (SETTINGS_OF_VERDICT >> setting & 1) != 0)
+        diagnostics_add(draft->diagnostics, EXIT_USAGE, line, 1, why.text);
+    else if (!draft->scenario->is_built_in)
+        diagnostics_add(draft->diagnostics, EXIT_HOLDS, line, 1,
+                        text_temp("skipped: %s", why.text));
+}
+
+/* Forgets the settings that are for other subjects. */
 static void drop_foreign(struct run_draft *draft, const struct subject *subject) {
     struct settings *all = &draft->settings;
-    for (enum setting i = SETTING_OWN; i < SETTINGS_MAX; i++) {
+    for (enum setting i = 0; i < SETTINGS_MAX; i++) {
         if (!settings_have(all, i) || takes(subject, i))
             continue;
 
-        const char *refusal = setting_row(i)->refusal;
-        if (all->line[i] > 0 && refusal != NULL)
-            diagnostics_add(draft->diagnostics, EXIT_USAGE, all->line[i], 1, refusal);
-        settings_forget(all, i);
+        /* scenario_suits() reports `break`. */
+        if (draft->scenario != NULL && all->line[i] > 0 && i != SETTING_BREAK)
+            report_foreign(draft, subject, i);
+        if ((SETTINGS_OF_ELECTION >> i & 1) == 0)
+            settings_forget(all, i);
     }
 
     if (subject->has_known_rules)
@@ -461,9 +501,14 @@ static bool complete_settings(struct run_draft *draft, const struct subject *sub
     if (!settings_check(all, &error))
         diagnostics_add(diagnostics, EXIT_USAGE, all->line[SETTING_RING], error.column,
                         error.message);
-    check_voters(all, subject, diagnostics);
-    if (diagnostics->exit == EXIT_HOLDS)
-        check_options(draft, subject);
+    if (!settings_check_voters(all, &error))
+        diagnostics_add(diagnostics, EXIT_USAGE, all->line[SETTING_VOTERS], error.column,
+                        error.message);
+
+    struct err_info why;
+    if (diagnostics->exit == EXIT_HOLDS &&
+        !takes_options(subject, all->programs.command, draft->options, &why))
+        diagnostics_add(diagnostics, EXIT_USAGE, 0, 0, why.text);
 
     return diagnostics->exit == EXIT_HOLDS;
 }
@@ -483,13 +528,12 @@ static void fill_header(const struct run_draft *draft, const struct subject *sub
         .engine = all->engine,
         .seed = settings_have(all, SETTING_SEED) ? all->seed : draw_seed(),
         .max_downtime_us = all->max_downtime_us,
+        .programs = all->programs,
     };
 
     text_copy(out->program, sizeof out->program, program_version);
     if (draft->scenario != NULL)
         text_copy(out->scenario, sizeof out->scenario, draft->scenario->header.name);
-    if (settings_have_command(all) || subject->settings != NULL)
-        out->programs = all->programs;
 
     for (uint8_t i = 0; i < all->nodes; i++)
         out->ring[i] = all->ring.count > 0 ? all->ring.node[i] : i;
@@ -518,6 +562,11 @@ static void check_run(const struct run_draft *draft, const struct trace_header *
         if (scenario != NULL)
             warn_of_drift(scenario, subject, draft->settings.timers.drift_ppm, diagnostics);
         check_timers(&run->elect.timers, &draft->settings, diagnostics);
+
+        struct err_info why;
+        if (!takes_recover(run, &draft->settings, &why))
+            diagnostics_add(diagnostics, EXIT_USAGE, draft->settings.line[SETTING_RECOVER], 1,
+                            why.text);
     } else if (scenario != NULL) {
         warn_of_no_start(scenario, diagnostics);
     }

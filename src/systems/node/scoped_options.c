@@ -108,3 +108,48 @@ enum err scoped_options_check(const char *options, struct node_set nodes, struct
 
     return ERR_NONE;
 }
+
+/* Moves on to the next option, and past its values, as parse_words() of the adapters does.  Returns
+ * its name without dashes in *name, or false if there is none. */
+static bool next_option(struct word *self, struct text *name) {
+    if (!next_word(self))
+        return false;
+
+    const char *begin = self->option + strspn(self->option, "-");
+    *name = text_in(name->data, name->bytes);
+    text_add_n(name, begin, strcspn(begin, "= '\""));
+
+    bool lacks_value = !has_value(self);
+    for (struct word next = *self; next_word(&next); lacks_value = false) {
+        const size_t length = (size_t)(next.end - next.option);
+        if (text_starts(next.option, "--") || memchr(next.option, '=', length) != NULL ||
+            (!lacks_value && strspn(next.option, "0123456789") < length))
+            break;
+        self->end = next.end;
+    }
+
+    return true;
+}
+
+/* An option with a scope is meant to override one without. */
+static bool scopes_collide(const struct word *one, const struct word *other) {
+    for (const char *at = one->scope; at < one->option; at += strlen("A,")) {
+        if (memchr(other->scope, *at, (size_t)(other->option - other->scope)) != NULL)
+            return true;
+    }
+
+    return one->scope == one->option && other->scope == other->option;
+}
+
+enum err scoped_options_check_repeats(const char *options, struct err_info *info) {
+    struct text name = text_local(200), later_name = text_local(200);
+    for (struct word word = { .end = options }; next_option(&word, &name);) {
+        for (struct word later = word; next_option(&later, &later_name);) {
+            if (text_equal(name.data, later_name.data) && scopes_collide(&word, &later))
+                return err_describe(info, ERR_USAGE,
+                                    "the option %s takes one value, but is given twice", name.data);
+        }
+    }
+
+    return ERR_NONE;
+}

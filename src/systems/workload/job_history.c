@@ -3,6 +3,7 @@
 
 #include <stdbool.h>
 
+#include "core/base/hash.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/trace/event.h"
@@ -60,7 +61,7 @@ void job_history_complete(struct job_history *self, const struct system_setup *s
         return;
 
     struct job_record *record =
-        record_of(self, patterns_hash(text_temp("%s\t%s", event->own_name, name)));
+        record_of(self, hash_string(text_temp("%s\t%s", event->own_name, name)));
     own->job_past = record->past;
     own->finished_by = record->finished_by;
 

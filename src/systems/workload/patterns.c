@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/base/error.h"
+#include "core/base/hash.h"
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "runtime/program/redact.h"
@@ -91,13 +92,6 @@ void patterns_close(struct patterns *self) {
 
 /* ---- matching ---- */
 
-uint64_t patterns_hash(const char *string) {
-    uint64_t hash = UINT64_C(0xcbf29ce484222325);
-    for (const char *at = string; *at != '\0'; at++)
-        hash = (hash ^ (unsigned char)*at) * UINT64_C(0x100000001b3);
-    return hash;
-}
-
 /* Copies what the group of this name has matched, if anything, as struct work_line describes. */
 static void take_group(pcre2_match_data *match, const char *name, char *out, size_t bytes) {
     char value[PATTERN_LINE_BYTES];
@@ -105,9 +99,9 @@ static void take_group(pcre2_match_data *match, const char *name, char *out, siz
     if (pcre2_substring_copy_byname(match, (PCRE2_SPTR)name, (PCRE2_UCHAR *)value, &length) != 0)
         return;
 
-    const uint64_t hash = patterns_hash(value);
+    const uint64_t hash = hash_string(value);
     redact_in_place(value, length);
-    if (patterns_hash(text_format(out, bytes, "%s", value)) == hash)
+    if (hash_string(text_format(out, bytes, "%s", value)) == hash)
         return;
 
     const struct short_text hex = short_format("%016" PRIx64, hash);

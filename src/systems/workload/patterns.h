@@ -37,8 +37,5 @@ void patterns_close(struct patterns *self);
  * but the line's text.  A line that ends work is never taken for more work. */
 bool patterns_match(struct patterns *self, const char *line, struct pattern_match *out);
 
-/* Returns the FNV-1a hash of what groups have matched. */
-uint64_t patterns_hash(const char *string);
-
 /* The option that gives a kind of pattern, such as "--works"; static storage. */
 const char *patterns_option(enum work_kind kind);

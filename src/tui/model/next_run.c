@@ -225,8 +225,6 @@ int next_first(struct next_run *self, const struct tui_options *given) {
     /* A recording has its own header, so there is no run to prepare. */
     if (given->recorded)
         return EXIT_HOLDS;
-    if (given->source_count > 0 && given->scenario_text != NULL)
-        return setup_refuse("give either --scenario or `%.100s`", given->sources[0]);
 
     if (given->begins_course)
         choose_from_library(self, progress_lesson_to_begin());
@@ -319,6 +317,8 @@ bool next_again(struct dashboard *d, const struct settings *over) {
         settings->given &= ~SETTINGS_OF_SUBJECTS;
     if (over != NULL)
         settings_override(settings, over);
+    if (other_nodes)
+        settings->given &= over->given | settings_taken_by(subject_meant(settings));
 
     /* Scenarios that are opened from the library later run this program, too. */
     if (other_nodes) {

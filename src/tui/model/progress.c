@@ -16,6 +16,7 @@
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
+#include "runtime/io/output.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/small_file.h"
@@ -79,12 +80,8 @@ const char *progress_lesson_to_begin(void) {
 
 /* Writes the text to the file at `path`; `how` is O_APPEND or O_EXCL.  It creates the folders on
  * the way, private as XDG asks.  Returns NULL, or why it failed. */
-static const char *write_progress(char *path, int how, const struct text *text) {
-    for (char *slash = strchr(path + 1, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
-        *slash = '\0';
-        (void)mkdir(path, 0700);
-        *slash = '/';
-    }
+static const char *write_progress(const char *path, int how, const struct text *text) {
+    output_make_parents(path, 0700);
 
     const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | how, 0666);
     if (fd < 0)

@@ -42,7 +42,7 @@ TEST = 'test -n 3 --jobs 1 --only scenarios,random'
 CASES = [
     Case(f'{RUN} ../easy.ring --trace ../easy.jsonl', 0, 'easy', '../easy.jsonl'),
     Case(f'{RUN} ../split.ring', 1, 'split', 'ringleader-failure-1/split.jsonl'),
-    Case(f'{RUN} ../easy.ring ../endless.ring --speed 10 --trace ../%.jsonl', 130, 'easy',
+    Case(f'{RUN} ../easy.ring ../endless.ring --trace ../%.jsonl', 130, 'easy',
          '../easy.jsonl', cue=('endless.jsonl', b'')),
     Case(f'{SURVEY}=1s --trace ../%.jsonl -- NOTEBOOK no-sync', 0, 'kill', '../kill.jsonl'),
     Case(f'{SURVEY}=1s -- NOTEBOOK no-sync forgetful', 1, 'kill', 'ringleader-failure-1/kill.jsonl'),

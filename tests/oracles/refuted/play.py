@@ -15,7 +15,7 @@ from pathlib import Path
 
 HERE = Path(__file__).parent
 OPTIONS = {"sim": ["--engine", "sim"], "threads": ["--engine", "threads"], "program": ["--engine", "sim"], "system": [],
-           "service": ["--store", "tests/data/systems/idle-store.sh", "--works", "batch", "--set", "idle=30s"]}
+           "service": ["--store", "tests/data/systems/idle-store.sh", "--works", "batch"]}
 LACKS = ("has no store", "only a real system has nodes of other kinds")  # the refusals of words for nodes that count
 MARK = re.compile(r"\s+# (fails|refused)(?:: (.*))?$")
 
@@ -49,6 +49,8 @@ def read_table():
 def messages_of(case, subject):
     """Plays the case.  Returns whether it was refused, and what was said against each line, by its number."""
     options = " ".join(OPTIONS[subject])
+    if subject == "service" and "idle=" not in case.commands[subject]:
+        options += " --set idle=30s"
     run = subprocess.run(f"ringleader run --format json --seed 1 {options} - {case.commands[subject]}", shell=True,
                          input="\n".join(case.lines), text=True, capture_output=True)
     is_refused = run.returncode == 2

@@ -147,9 +147,20 @@ static void repeated(const char *line, struct text *out) {
 
 TEST(set_takes_several_settings_and_a_list_keeps_its_commas) {
     STORY(repeated, "--set lease=2s,unsafe -n 3      => run --nodes 3 --set lease=2s --set unsafe\n"
-                    "--set=hop=1ms --set hop=2ms     => run --set hop=2ms\n"
+                    "--set=hop=2ms --set hop=2ms     => run --set hop=2ms\n"
                     "--set voters=A,B,hop=2ms        => run --set hop=2ms --set voters=A+B\n"
                     "--set kinds=C=witness,D=witness => run --set kinds=C=witness+D=witness\n");
+}
+
+TEST(a_second_value_never_replaces_the_first) {
+    STORY(parse,
+          "survey --works a --works b   => error: --works takes one value, [...]`a` and `b`\n"
+          "run x -n 3 --nodes=4         => error: --nodes takes one value[...]\n"
+          "run x --set hop=1ms,hop=2ms  => error: --set hop takes one value[...]\n"
+          "test --time 1s --time 2s     => error: --time takes one value[...]\n"
+          "survey --config a --config b => survey\n"
+          "survey --report a --report b => survey\n"
+          "run x -v -v                  => run `x`\n");
 }
 
 TEST(a_name_is_either_an_option_or_a_setting) {

@@ -58,14 +58,12 @@ static enum err check_folder(struct log_folder logs, const char *path, struct er
     return err;
 }
 
-static enum err open_folder(struct log_folder logs, const char *path, struct trace_header *header,
-                            struct err_info *info) {
+static enum err open_folder(const char *path, struct trace_header *header, struct err_info *info) {
     char whole[PATH_MAX];
     enum err err = ERR_NONE;
 
-    /* First the folder that is named, then the run's subfolder; without `run` they are the same. */
-    const bool made = (mkdir(logs.path, 0777) == 0 || errno == EEXIST) &&
-                      (mkdir(path, 0777) == 0 || errno == EEXIST);
+    output_make_parents(path, 0777);
+    const bool made = mkdir(path, 0777) == 0 || errno == EEXIST;
     DIR *folder = made && realpath(path, whole) != NULL ? opendir(whole) : NULL;
     if (folder == NULL)
         return output_refuse(path, ERR_WRITE, strerror(errno), info);
@@ -94,5 +92,5 @@ enum err kept_logs_open(struct log_folder logs, const char *run, struct trace_he
         output_trace_name("/%", run, &path);
 
     const enum err err = check_folder(logs, path.data, info);
-    return err != ERR_NONE ? err : open_folder(logs, path.data, header, info);
+    return err != ERR_NONE ? err : open_folder(path.data, header, info);
 }

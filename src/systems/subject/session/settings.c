@@ -236,12 +236,9 @@ static void add_default(enum setting setting, bool is_replaced, struct text *out
 
 /* ---- the two subjects ---- */
 
-/* `nodes` counts only the copies of a service, so the header's ring does not fit it. */
+/* `nodes` counts only the copies of a service. */
 static void leave_out_store(struct settings *settings) {
-    const uint8_t store_nodes = system_setup(settings)->store_nodes;
-    settings->nodes -= store_nodes;
-    if (store_nodes > 0)
-        memset(&settings->ring, 0, sizeof settings->ring);
+    settings->nodes -= system_setup(settings)->store_nodes;
 }
 
 /* A trace lacks the application's command, without which its pattern would be the nodes'. */

@@ -173,7 +173,6 @@ enum err stores_add_nodes(const struct system_file *file, struct settings *setti
     const int named = node_names_listed(settings->programs.names);
     if (!settings_have(settings, SETTING_NODES))
         settings->nodes = named > 0 ? (uint8_t)named : SERVICE_COPIES;
-    settings->ring.count = 0; /* it would lack the nodes of the store */
 
     const enum err err = count_store_nodes(file, &settings->programs, info);
     if (err != ERR_NONE)

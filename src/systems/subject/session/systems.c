@@ -207,11 +207,10 @@ static enum err choose_clients(const struct system_file *file, struct settings *
                                struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
     setup->has_clients = has_client(file, settings);
-    if (setup->max_lost.is_given && !setup->has_clients &&
-        programs_are_service(&settings->programs))
-        return err_describe(
-            info, ERR_USAGE,
-            "--max-lost needs a store with a client, and nobody writes in this run");
+    if (setup->max_lost.is_given && !setup->has_clients)
+        return err_describe(info, ERR_USAGE,
+                            "--max-lost needs a %s with a client, and nobody writes in this run",
+                            programs_are_service(&settings->programs) ? "store" : "system");
 
     enum err err = identify_client(file, setup, info);
     if (err != ERR_NONE || programs_are_service(&settings->programs))
@@ -313,7 +312,7 @@ static enum err check_commands(struct settings *settings, struct err_info *info)
                    : programs_print_work(&settings->programs) ? choose_work(settings, info)
                                                               : choose_app(settings, info);
     if (err == ERR_NONE && settings->engine != ENGINE_THREADS)
-        err = subject_refuse_simulation(header_of(settings).subject, info);
+        err = err_describe(info, ERR_USAGE, "--engine sim is not for a real system or a service");
     if (err == ERR_NONE)
         err = check_host_names(settings->programs.names, info);
     if (err == ERR_NONE)
@@ -392,7 +391,10 @@ static enum err check_file(const struct system_file *file, struct settings *sett
                            struct err_info *info) {
     const struct trace_header header = header_of(settings);
     const struct node_set nodes = header_system_nodes(&header);
-    const enum err err = scoped_options_check(file->options, nodes, info);
+    enum err err = scoped_options_check(file->options, nodes, info);
+    /* A class keeps one value for each name.  What a script does with its words is not known. */
+    if (err == ERR_NONE && file->is_class)
+        err = scoped_options_check_repeats(file->options, info);
     return err == ERR_NONE ? system_file_version(file, &settings->programs, info) : err;
 }
 

@@ -1,0 +1,17 @@
+/* A non-cryptographic hash (FNV-1a) that is the same on every machine. */
+#pragma once
+
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+static inline uint64_t hash_bytes(const char *bytes, size_t length) {
+    uint64_t hash = UINT64_C(0xcbf29ce484222325);
+    for (size_t i = 0; i < length; i++)
+        hash = (hash ^ (unsigned char)bytes[i]) * UINT64_C(0x100000001b3);
+    return hash;
+}
+
+static inline uint64_t hash_string(const char *string) {
+    return hash_bytes(string, strlen(string));
+}

@@ -1,0 +1,38 @@
+/* What an option may need in order to take effect.
+ *
+ * Each option lists its needs in its row (cli/option_row.h), and a command works out which needs
+ * its situation leaves unmet.  An option with an unmet need is a usage error, and is left out of
+ * the commands that are printed to reproduce a failure. */
+#pragma once
+
+/* symbol, and the error message after the option's name.  The first unmet need is reported. */
+#define OPTION_NEEDS(X)                                                                            \
+    X(NEW_RUN, "is for a new run, not for a trace")                                                \
+    X(SIMULATED, "is not for a real system or a service")                                          \
+    X(REAL_CLUSTER, "is only for a real system or a service")                                      \
+    X(PROGRAM, "needs a program for the nodes: ringleader ... -- PROGRAM")                         \
+    X(ELECTION, "is only for the built-in election")                                               \
+    X(THREADS, "needs --engine threads: without a screen, the simulator does not wait")            \
+    X(PARALLEL, "needs runs that can be parallel: of real systems, or --engine sim with --seeds")  \
+    X(MODEL, "is for the model checker, which has no part in this test")                           \
+    X(RANDOM, "is for random faults, which have no part in this test")                             \
+    X(TIMED_RUNS, "is for scenarios and random faults, which have no part in this test")           \
+    X(SEARCH, "is for random faults and the model checker, which have no part in this test")       \
+    X(RANDOM_OR_PROGRAM, "has no effect on the model check of the built-in election")              \
+    X(LINK_CUT, "is for the fault link-cut, which has no part in this survey")                     \
+    X(FILES, "cannot be combined with --line")                                                     \
+    X(TRACES, "is only for traces")                                                                \
+    X(LOGS, "is only for log files")                                                               \
+    X(VERDICT, "needs a verdict, and logs have none")                                              \
+    X(TEXT, "is only for --format text")
+
+enum option_need {
+#define X(symbol, message) NEED_##symbol,
+    OPTION_NEEDS(X)
+#undef X
+};
+
+/* Sets of needs are `unsigned`, with a bit for each. */
+#define NEEDS(symbol) (1u << NEED_##symbol)
+/* The set with this need, or the empty set if it is met. */
+#define UNMET_UNLESS(symbol, is_met) ((is_met) ? 0u : NEEDS(symbol))

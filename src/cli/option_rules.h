@@ -1,0 +1,21 @@
+/* Enforces what the rows of options declare: an option either takes effect or is rejected. */
+#pragma once
+
+#include "cli/option_row.h"
+#include "cli/options.h"
+#include "core/base/error.h"
+#include "core/trace/subject.h"
+
+/* Returns ERR_USAGE if the option takes a single value, and already has another one than `text`. */
+enum err options_check_repeat(const struct options *self, const struct option_row *row,
+                              const char *text, struct err_info *info);
+
+/* Returns ERR_USAGE if the options violate an `only_with` or a `not_with`. */
+enum err options_check_pairs(const struct options *self, struct err_info *info);
+
+/* Returns the NEEDS() that runs of this subject, with the chosen --format, do not meet. */
+unsigned options_unmet_needs(const struct options *self, const struct subject *subject);
+
+/* Prints an error and returns EXIT_USAGE if an option has one of the `unmet` needs.  Otherwise
+ * returns EXIT_HOLDS. */
+int options_check_needs(const struct options *self, unsigned unmet);
