@@ -35,12 +35,13 @@ struct run_spec {
     const char *source;             /* what messages call the file of the scenario or trace */
     struct trace_source *recording; /* an open trace with this header: no node is started */
 
-    int64_t for_us;          /* it lasts at least so long; TIME_NEVER: until run_end() */
-    bool settles;            /* at its end it waits for a single leader */
-    uint32_t speed_permille; /* of the cluster's clock */
-    uint64_t required;       /* the properties that must be checked, as for unjudged_any() */
-    bool wants_account;      /* see struct run_account */
-    bool skips_messages;     /* see struct state; it saves time */
+    int64_t for_us;           /* it lasts at least so long; TIME_NEVER: until run_end() */
+    bool settles;             /* at its end it waits for a single leader */
+    bool observes_last_fault; /* see observation.h; false if the caller times the end itself */
+    uint32_t speed_permille;  /* of the cluster's clock */
+    uint64_t required;        /* the properties that must be checked, as for unjudged_any() */
+    bool wants_account;       /* see struct run_account */
+    bool skips_messages;      /* see struct state; it saves time */
 
     const char *trace; /* the file that the user wants; an error in writing it ends the run */
     struct overwrite_policy overwrite;

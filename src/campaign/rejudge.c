@@ -107,6 +107,7 @@ enum err rejudge_all(struct rejudge *self, struct err_info *info) {
 
     struct trace_verdict *counts = &self->monitor->verdict;
     counts->events = self->events;
+    counts->is_cut_short = self->source->verdict.is_cut_short;
     counts->expectations_unreached = self->source->verdict.expectations_unreached;
     return err == ERR_NONE ? check_counts(self->source, counts, info) : err;
 }

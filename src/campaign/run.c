@@ -256,7 +256,8 @@ static enum err open_session(struct session *session, const struct run_spec *spe
     const struct session_options options = { .header = &spec->header,
                                              .scenario = spec->scenario,
                                              .for_us = spec->for_us,
-                                             .settles = spec->settles };
+                                             .settles = spec->settles,
+                                             .observes_last_fault = spec->observes_last_fault };
     if (session_open(session, &options) != ERR_NONE)
         return session->err;
 

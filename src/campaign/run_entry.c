@@ -233,6 +233,8 @@ static void describe_advice(const struct campaign_run *run, struct text *out) {
     if (run_remedy(run)[0] != '\0')
         text_addf(out, "remedy: %s\n", run_remedy(run));
     run_explain(run, out);
+    if (run->result.verdict.counts.is_cut_short && run->result.verdict.exit != EXIT_VIOLATED)
+        add_line(out, "`end` cut the run short: the last fault may not have had its full effect.");
     add_line(out, verdict_caveat(&run->result.verdict));
     add_line(out, run->result.account.hint);
     add_line(out, run->result.account.idle_faults);
@@ -297,6 +299,8 @@ static void write_counts(const struct trace_verdict *counts, struct writer *out)
     writer_put(out, "violations", counts->violations);
     writer_put(out, "elections", counts->elections);
     writer_put(out, "events", counts->events);
+    if (counts->is_cut_short)
+        writer_put(out, "cut_short", counts->is_cut_short);
 }
 
 static void write_unjudged(const struct unjudged *unjudged, struct writer *out) {

@@ -93,10 +93,16 @@ static int make_spec(const struct options *options, const struct settings *setti
     row->spec.scenario = row->scenario;
     row->spec.source = text_equal(row->operand, "-") ? "stdin" : row->operand;
     row->spec.for_us = options_us(options, "time", 0);
+    row->spec.observes_last_fault = true;
 
     (void)setup_header(settings, row->scenario, row->operand, &row->spec.header, &wrong);
     if (options_has(options, "seeds"))
         row->spec.header.seed = options_value(options, "seeds").range.first;
+
+    if (wrong.exit == EXIT_HOLDS && row->scenario->count == 0 && row->spec.for_us == 0)
+        return setup_refuse("%.300s: the scenario has only settings; add a line such as "
+                            "`expect leader`, or give --time",
+                            row->spec.source);
 
     return diagnostics_print(&wrong);
 }

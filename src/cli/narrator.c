@@ -9,6 +9,7 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
+#include "core/base/time.h"
 #include "core/election/config.h"
 #include "core/election/elect.h"
 #include "core/election/quorum.h"
@@ -111,16 +112,18 @@ void narrator_begin(struct narrator *self, FILE *out, enum narration level,
     fflush(out);
 }
 
-/* Returns whether an event is too ordinary to be printed without --verbose.  Of a leader's
- * writes fewer and fewer are printed: 1 2 3 10 20 30 100 ... */
-static bool is_routine(const struct event *event) {
+/* Returns how many of a leader's writes share one line, so that a line comes about once a second.
+ */
+static int64_t writes_per_line(const struct timers *timers) {
+    const int64_t interval_us = time_max(timers->leader_write_us, 1);
+    return time_max((US_PER_S + interval_us / 2) / interval_us, 1);
+}
+
+/* Returns whether an event is too ordinary to be printed without --verbose. */
+static bool is_routine(const struct event *event, const struct timers *timers) {
     const enum event_kind kind = event->kind;
-    /* Without its trailing zeros, the number of a write that is printed is 1, 2 or 3. */
-    uint32_t count = event->write_number;
-    while (count > 3 && count % 10 == 0)
-        count /= 10;
     if (kind == EVENT_LEADER_WRITE)
-        return count > 3;
+        return (event->write_number - 1) % writes_per_line(timers) != 0;
     if (kind == EVENT_ERROR)
         return true; /* its violation is printed */
     if (kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_TIME))
@@ -212,7 +215,7 @@ static void tell_event(struct narrator *self, const struct event *event) {
     if (self->level != NARRATE_QUIET && tell->narrate_event != NULL &&
         tell->narrate_event(&self->sink, &self->state, event))
         return;
-    if (self->level != NARRATE_VERBOSE && is_routine(event))
+    if (self->level != NARRATE_VERBOSE && is_routine(event, &self->header->elect.timers))
         return;
 
     if (!is_old_news(self, event))

@@ -8,6 +8,7 @@
 
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "core/judge/verdict.h"
 #include "core/trace/subject.h"
 #include "core/trace/summary.h"
 #include "runtime/session/second_run.h"
@@ -25,6 +26,13 @@
 #include "report/terminal.h"
 
 static struct document noted;
+
+static bool has_busy_mark(const struct summary *summary) {
+    bool has_mark = summary->app.is_busy;
+    for (int i = 0; i < SUMMARY_TIMES; i++)
+        has_mark |= summary->is_busy[i];
+    return has_mark;
+}
 
 /* Notes the verdict of one session.  Its name says which run it is and for how long that ran, since
  * the user may have left at any moment.  `label` tells it from another run, or is "". */
@@ -48,7 +56,8 @@ static void note_session(struct session *session, const char *label) {
     /* After an error there is no verdict, and the error has been printed. */
     if (entry != NULL && entry->is_measured) {
         entry_blocks_add(&noted, entry, FOR_TERMINAL);
-        sections_add_busy(&noted, BLOCK_LINES, &entry->summary);
+        if (entry->cause == CAUSE_BUSY_MACHINE || has_busy_mark(&entry->summary))
+            sections_add_busy(&noted, BLOCK_LINES, &entry->summary);
     }
 
     results_free(&results);

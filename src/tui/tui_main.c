@@ -8,6 +8,7 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "core/judge/verdict.h"
 #include "core/scenario/scenario.h"
 #include "core/trace/header.h"
 #include "core/trace/subject.h"
@@ -135,6 +136,35 @@ static int open_outputs(const struct tui_options *options, struct cast *cast) {
     return cast->file != NULL ? EXIT_HOLDS : exit_code_report(ERR_WRITE, &info);
 }
 
+/* Is the scenario, which may be NULL, part of the course, or does it wait for a reader? */
+static bool is_lesson(const struct scenario *scenario) {
+    if (scenario == NULL)
+        return false;
+
+    const struct builtin *builtin = builtin_find(scenario->header.name);
+    if (builtin != NULL && builtin - builtins < course_count())
+        return true;
+
+    for (int i = 0; i < scenario->count; i++) {
+        const enum statement_kind kind = scenario->line[i].statement.kind;
+        if (kind == STATEMENT_KEY || kind == STATEMENT_CHOICE)
+            return true;
+    }
+
+    return false;
+}
+
+/* Does the session end with a verdict and its exit code?  Lessons and free play do not, because
+ * they invite the user to break things. */
+static bool has_verdict(void) {
+    const struct scenario *scenario = session.scenario;
+    if (is_lesson(scenario))
+        return false;
+
+    const bool is_scripted = next.given->keys != NULL || (scenario != NULL && scenario->count > 0);
+    return is_scripted || session.recorded || verdict_expectations(&session.monitor.verdict) > 0;
+}
+
 /* Opens the outputs of the open session, and shows it until the dashboard is over.  `warning` is
  * shown first, unless it is "".  Returns an exit code. */
 static int show_session(const char *warning, struct cast *cast) {
@@ -152,30 +182,13 @@ static int show_session(const char *warning, struct cast *cast) {
         return exit_code_report(ERR_NO_MEMORY, NULL);
 
     code = loop_run(&dashboard, options->at_us, warning, cast->file != NULL ? cast : NULL);
+    session_count_unreached(&session);
     /* A script without a terminal prints only the screens that it asks for. */
-    if (!options->no_terminal)
+    if (!options->no_terminal && has_verdict())
         final_verdict_note(&dashboard);
 
     loop_close(&dashboard);
     return code;
-}
-
-/* Is the scenario, which may be NULL, part of the course, or does it wait for a reader? */
-static bool is_lesson(const struct scenario *scenario) {
-    if (scenario == NULL)
-        return false;
-
-    const struct builtin *builtin = builtin_find(scenario->header.name);
-    if (builtin != NULL && builtin - builtins < course_count())
-        return true;
-
-    for (int i = 0; i < scenario->count; i++) {
-        const enum statement_kind kind = scenario->line[i].statement.kind;
-        if (kind == STATEMENT_KEY || kind == STATEMENT_CHOICE)
-            return true;
-    }
-
-    return false;
 }
 
 /* Opens the run that `next` describes, with this scenario (NULL: none), shows it and closes it.
@@ -207,8 +220,8 @@ static int show_run(const struct scenario *scenario, const char *warning, struct
     if (shown != EXIT_HOLDS)
         return shown;
 
-    /* What was left unplayed is no failure, and a learner is meant to break things. */
-    return is_lesson(scenario) ? closed : exit_code_worse(closed, session.monitor.verdict.exit);
+    /* What was left unplayed is no failure. */
+    return has_verdict() ? exit_code_worse(closed, session.monitor.verdict.exit) : closed;
 }
 
 /* Reads the script of keys into `script`, and shows one run after another.  Returns an exit code.

@@ -1,4 +1,5 @@
-/* Goal: after the dashboard is left, the terminal shows the verdict and the numbers of its run. */
+/* Goal: after the dashboard is left, the terminal shows the verdict and the numbers of a scenario,
+ * and nothing after a lesson or free play. */
 #include <string.h>
 #include <sys/wait.h>
 #include <stdio.h>
@@ -24,6 +25,17 @@ static void visit(const char *const *args, const char *ready, int exit_code) {
     ok(pty_end(&pty) == W_EXITCODE(exit_code, 0), "q ends it with %d", exit_code);
 }
 
+/* Opens the dashboard without a scenario, causes a split brain with these keys, and quits. */
+static void play_freely(const char *keys, int exit_code) {
+    pty_start(&pty, &(struct pty_setting){ .rows = 40, .cols = 120 },
+              (const char *const[]){ "--engine", "sim", "--seed", "1", "--quorum", "none", NULL });
+    ok(pty_shows(&pty, "A leads"), "A leads");
+    pty_type(&pty, keys);
+    ok(pty_shows(&pty, "SPLIT BRAIN"), "the keys cause a split brain");
+    pty_type(&pty, "q");
+    ok(pty_end(&pty) == W_EXITCODE(exit_code, 0), "q ends it with %d", exit_code);
+}
+
 int main(void) {
     visit((const char *const[]){ "--engine", "sim", "--seed", "1", "--scenario", "1s kill A",
                                  "--at", "3s", NULL },
@@ -45,6 +57,18 @@ int main(void) {
     ok(pty_has(&pty, 0, "OPEN  after ") &&
            pty_has(&pty, 0, ": the run ended early; 0 of 5 expectations met, 5 not reached"),
        "a scenario that is left before its end has not passed");
+    pty_close(&pty);
+
+    visit((const char *const[]){ "--engine", "sim", "first-election", NULL }, "Enter", 0);
+    ok(!pty_has(&pty, 0, "OPEN  "), "a lesson has no verdict");
+    pty_close(&pty);
+
+    play_freely(":isolate A\r", 0);
+    ok(!pty_has(&pty, 0, "FAIL  "), "free play has no verdict");
+    pty_close(&pty);
+
+    play_freely(":expect leader\r:isolate A\r", 1);
+    ok(pty_has(&pty, 0, "FAIL  "), "unless the user has stated an expectation");
     pty_close(&pty);
     return tap_end();
 }

@@ -29,6 +29,7 @@ enum { VERDICT_REASON_BYTES = 240 };
     X(NOT_CHECKED, "not-checked")                                                                  \
     X(BUSY_MACHINE, "busy-machine")                                                                \
     X(ENDED_EARLY, "ended-early")                                                                  \
+    X(NO_LEADER, "no-leader") /* nobody ever led, and nothing was expected */                      \
     X(CUT_TRACE, "cut-trace")                                                                      \
     X(NOT_STARTED, "not-started")                                                                  \
     X(ERROR, "error")                                                                              \

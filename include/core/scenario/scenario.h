@@ -97,6 +97,9 @@ void scenario_add_repeated(const struct scenario_line *line, int count, struct t
 /* Returns a bit for each property whose violation some line asks of this subject. */
 uint32_t scenario_expected(const struct scenario *self, const struct subject *subject);
 
+/* Is its last line an `end` that this subject does not skip? */
+bool scenario_has_end(const struct scenario *self, const struct subject *subject);
+
 /* Returns how many of lines[0..count) are expectations that a run of this subject and of so many
  * nodes does not skip. */
 int scenario_count_expectations(const struct scenario_line *lines, int count,

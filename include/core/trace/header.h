@@ -69,7 +69,8 @@ int64_t header_start_us(const struct trace_header *self);
 
 struct trace_verdict {
     int exit;
-    int64_t end_us; /* 0 unless the run has gone on after its last event */
+    int64_t end_us;    /* 0 unless the run has gone on after its last event */
+    bool is_cut_short; /* an `end` came before the last fault had been observed */
     uint64_t events;
     uint64_t violations; /* unexpected ones */
     uint64_t expectations_met, expectations_failed;

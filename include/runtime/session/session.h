@@ -8,6 +8,7 @@
 
 #include "core/base/error.h"
 #include "core/judge/monitor.h"
+#include "core/judge/observation.h"
 #include "core/judge/violations.h"
 #include "core/scenario/player.h"
 #include "core/scenario/scenario.h"
@@ -27,9 +28,10 @@ struct session_options {
     const char *trace_path;            /* of the trace to read; NULL: a new run */
     const struct scenario *scenario;   /* borrowed; NULL: none */
     enum engine_clock clock;
-    bool interactive; /* the caller reads along and ends the run; else it ends by itself */
-    int64_t for_us;   /* run at least this long */
-    bool settles;     /* at its end, wait for a single leader if it has had a start-up */
+    bool interactive;         /* the caller reads along and ends the run; else it ends by itself */
+    int64_t for_us;           /* run at least this long */
+    bool settles;             /* at its end, wait for a single leader if it has had a start-up */
+    bool observes_last_fault; /* see session_observed_us() */
 };
 
 struct session {
@@ -51,6 +53,8 @@ struct session {
     bool defers_signals; /* while the caller has this set, none ends the run */
     bool recorded;       /* events are numbered and judged already */
     bool settles;
+    bool observes_last_fault;
+    struct observation observation;
     /* The subject's last command, from when it is submitted until its event; else NULL. */
     const struct command_info *awaited_command;
     bool gives_up;              /* the note that says so has been submitted */
@@ -98,6 +102,9 @@ void session_count_unreached(struct session *self);
  * still be read.  Returns self->err.  Harmless on a closed or zeroed session. */
 enum err session_close(struct session *self);
 
+/* Returns when the last fault will have been observed, if nothing changes; 0 without
+ * observes_last_fault.  The run continues until then, unless its scenario has an `end`. */
+int64_t session_observed_us(const struct session *self);
 /* Returns when the run will stop waiting for a single leader, if nothing
  * changes; or TIME_NEVER. */
 int64_t session_give_up_us(const struct session *self);

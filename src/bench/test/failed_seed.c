@@ -56,7 +56,8 @@ static struct rerun rerun_play(const struct failed_seed *self, const struct tria
     if (rerun.scenario == NULL)
         return rerun;
 
-    const struct run_spec spec = { rerun_header(trial), rerun.scenario, .wants_account = true };
+    const struct run_spec spec = { rerun_header(trial), rerun.scenario, .observes_last_fault = true,
+                                   .wants_account = true };
     rerun.run = campaign_play_one(&(struct campaign){ 0 }, &spec);
     self->reporter->results.lacks_memory |= rerun.run == NULL;
     return rerun;

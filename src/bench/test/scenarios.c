@@ -113,7 +113,7 @@ static enum campaign_next next(struct campaign *campaign, struct campaign_run *r
 
     text_copy(run->name, sizeof run->name, name);
     run->spec = (struct run_spec){ self->request->spec.header, self->scenario, .source = name,
-                                   .wants_account = true };
+                                   .observes_last_fault = true, .wants_account = true };
     self->why_skipped = fit(self->request, self->scenario, &run->spec.header);
     if (!spare(self->scenario, (unsigned)results->total[TOTAL_WAIVED]))
         self->why_skipped = "a waived fault is needed";

@@ -49,7 +49,12 @@ static enum run_cause find_cause(const struct verdict *self, const struct monito
 
     if (unjudged_any(&self->unjudged, self->required))
         return CAUSE_NOT_CHECKED;
-    return self->counts.expectations_unreached > 0 ? CAUSE_ENDED_EARLY : CAUSE_HELD;
+    if (self->counts.expectations_unreached > 0)
+        return CAUSE_ENDED_EARLY;
+
+    const bool has_evidence =
+        self->counts.expectations_met > 0 || self->summary.leadership != LEADERSHIP_NEVER;
+    return has_evidence ? CAUSE_HELD : CAUSE_NO_LEADER;
 }
 
 struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, uint64_t required) {
@@ -216,6 +221,10 @@ static void describe_success(const struct verdict *self, struct text *out) {
     else
         text_add(out, self->has_expected_violation ? "no unexpected violation"
                                                    : "no violation of safety");
+
+    /* A pass that ends in an outage would surprise without this. */
+    if (met == 0 && summary->goes_on[SUMMARY_DOWNTIME])
+        text_add(out, ", but no expectations were given");
 }
 
 /* Writes which of the required properties could not be checked. */
@@ -267,6 +276,9 @@ static void describe_cause(const struct verdict *self, const char *file, struct 
         break;
     case CAUSE_NOT_CHECKED:
         describe_doubt(&self->unjudged, self->required, out);
+        break;
+    case CAUSE_NO_LEADER:
+        text_add(out, "no node ever led, and no expectations were given");
         break;
     case CAUSE_ENDED_EARLY:
         text_add(out, "the run ended early");

@@ -511,6 +511,14 @@ uint32_t scenario_expected(const struct scenario *self, const struct subject *su
     return expected;
 }
 
+bool scenario_has_end(const struct scenario *self, const struct subject *subject) {
+    if (self->count == 0)
+        return false;
+
+    const struct scenario_line *last = &self->line[self->count - 1];
+    return last->statement.kind == STATEMENT_END && !is_skipped(last, subject);
+}
+
 int scenario_count_expectations(const struct scenario_line *lines, int count,
                                 const struct subject *subject, uint8_t nodes) {
     int found = 0;

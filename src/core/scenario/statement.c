@@ -60,7 +60,7 @@ const char *const statement_help[][2] = {
       "the reader tries to make this true; the solution follows, up to an `expect` of the same" },
     { "stop-clock", "on this page the clock stops while it waits for the reader" },
     { "slow N", "on this page the clock runs at least N times slower" },
-    { "end", "the scenario ends here; not needed after the last line" },
+    { "end", "stop here, without waiting for the effect of the last fault" },
     { NULL },
 };
 

@@ -437,8 +437,8 @@ bool event_quote(const struct event *event, const struct state *before, struct t
             text_add(out, before->has_many_leaders ? "I am a primary." : "I am the leader!");
         return true;
     case EVENT_LEADER_WRITE:
-        text_addf(out, "Periodic work: write %" PRIu32 " in term %" PRIu32 ".", event->write_number,
-                  event->term);
+        text_addf(out, "Periodic work: %" PRIu32 " write%s so far in term %" PRIu32 ".",
+                  event->write_number, plural(event->write_number), event->term);
         return true;
     default:
         return false;

@@ -393,7 +393,7 @@ static void add_two_leaders(struct story *self, const struct state *state, struc
 }
 
 /* Adds a violation as damage.  One of S2 (single leader) is told by naming the leaders instead,
- * unless they have led together for a while, which was allowed up to a limit. */
+ * and, if they only claim to lead, by saying that this has exceeded its limit. */
 static void on_violation(struct story *self, const struct state *before,
                          const struct event *event) {
     const struct availability *acting = &before->availability;
@@ -409,7 +409,8 @@ static void on_violation(struct story *self, const struct state *before,
     } else if (acting->are_rivals && acting->until_us == TIME_NEVER &&
                acting->since_us < event->t_us) {
         add_two_leaders(self, before, acting->leaders, acting->since_us, acting->since_us);
-        add_damage(self, before, event, STORY_VIOLATION)->reason = BECAUSE_LASTS_TOO_LONG;
+        if (!tells_of(self, STORY_SPLIT_BRAIN, acting->leaders))
+            add_damage(self, before, event, STORY_VIOLATION)->reason = BECAUSE_LASTS_TOO_LONG;
     } else {
         add_two_leaders(self, before, leaders, event->t_us, event->t_us);
     }

@@ -102,7 +102,7 @@ void sentence_expand(const struct sentence *self, const char *pattern) {
     const uint8_t count = set_count(step->who);
 
     for (const char *at = pattern; *at != '\0'; at++) {
-        if (*at == '@' && count == step->nodes)
+        if (*at == '@' && count == step->nodes && step->kind != STORY_SPLIT_BRAIN)
             text_add(self->out, "all");
         else if (*at == '@' || *at == '#')
             add_nodes(self, *at == '@' ? step->who : step->list);

@@ -178,7 +178,8 @@ static const struct json_field header_fields[] = {
         OBJECT("expectations", NUMBER("met", expectations_met, ALWAYS),                            \
                NUMBER("failed", expectations_failed, ALWAYS),                                      \
                NUMBER("not_reached", expectations_unreached, SET)),                                \
-        NUMBER("elections", elections, ALWAYS), POSITIVE_TIME("end_us", end_us, SET)
+        NUMBER("elections", elections, ALWAYS), POSITIVE_TIME("end_us", end_us, SET),              \
+        FIELD("cut_short", BOOL, is_cut_short, SET)
 #define SENT(symbol, name) NUMBER(name, messages[MESSAGE_##symbol], ALWAYS),
 static const struct json_field sent_fields[] = { MESSAGE_KINDS(SENT){ .name = NULL } };
 

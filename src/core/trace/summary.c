@@ -294,6 +294,20 @@ static void describe_briefly(const struct summary *self, enum summary_number num
     }
 }
 
+static void describe_in_full(const struct summary *self, enum summary_number number,
+                             struct text *out) {
+    if (number == SUMMARY_DOWNTIME && goes_on(self, number) && self->downtime_us == 0) {
+        text_add(out, "no leader at the end");
+        return;
+    }
+
+    summary_describe_number(self, number, out);
+    if (number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(self))
+        text_add(out, " so far");
+    if (goes_on(self, number))
+        text_add(out, " (" SUMMARY_GOES_ON ")");
+}
+
 static void describe_app(const struct app_summary *app, struct text *out) {
     if (app->downtime_us == 0)
         text_add(out, "no " SUMMARY_APP_NAME);
@@ -336,12 +350,7 @@ void summary_describe(const struct summary *self, unsigned style, struct text *o
             continue;
         }
 
-        summary_describe_number(self, number, out);
-        if (number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(self))
-            text_add(out, " so far");
-        if (goes_on(self, number))
-            text_add(out, " (" SUMMARY_GOES_ON ")");
-
+        describe_in_full(self, number, out);
         if (number == SUMMARY_DOWNTIME && self->app.is_measured) {
             text_add(out, separator);
             describe_app(&self->app, out);

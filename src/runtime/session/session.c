@@ -17,6 +17,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/judge/monitor.h"
+#include "core/judge/observation.h"
 #include "core/ring/make_event.h"
 #include "core/scenario/condition.h"
 #include "core/scenario/player.h"
@@ -88,6 +89,8 @@ static void fold(struct session *self, const struct event *event) {
 
     if (event->kind == EVENT_COMMAND)
         note_command(self, &event->command);
+    if (self->observes_last_fault)
+        observation_event(&self->observation, &self->monitor.state, event);
 
     player_event(&self->player, event);
     for (int i = 0; i < self->expect_count; i++)
@@ -261,6 +264,14 @@ static void give_up(struct session *self) {
 
 /* ---- the end ---------------------------------------------------------------------------- */
 
+int64_t session_observed_us(const struct session *self) {
+    return observation_end_us(&self->observation, self->monitor.verdict.exit == EXIT_VIOLATED);
+}
+
+static bool has_explicit_end(const struct session *self) {
+    return self->scenario != NULL && scenario_has_end(self->scenario, self->header.subject);
+}
+
 /* Ends a run whose scenario is over, one step for each call: the subject gets its last
  * command, the monitor decides what is open, endless expectations are reported, and the engine
  * stops.  Returns until when the engine may run before the next call. */
@@ -268,6 +279,8 @@ static int64_t wind_down(struct session *self) {
     /* On the first call, note when the scenario was over. */
     if (self->over_us == TIME_NEVER) {
         self->over_us = self->now_us;
+        self->monitor.verdict.is_cut_short =
+            !self->gives_up && self->now_us < session_observed_us(self);
         self->awaited_command = self->recorded ? NULL : session_unfinished(self).last_command;
         if (self->awaited_command != NULL) {
             const struct command last = { .kind = COMMAND_OWN, .own_info = self->awaited_command };
@@ -309,8 +322,8 @@ static int64_t wind_down(struct session *self) {
     return TIME_NEVER;
 }
 
-/* Runs all players, and winds the run down once they are done and self->for_us is over.  Returns
- * until when the engine may run. */
+/* Runs all players, and winds the run down once they are done, self->for_us is over and the last
+ * fault has been observed.  Returns until when the engine may run. */
 static int64_t play(struct session *self) {
     const struct state *state = &self->monitor.state;
     int64_t until_us = TIME_NEVER;
@@ -353,7 +366,10 @@ static int64_t play(struct session *self) {
     if (plays || self->interactive)
         return time_min(until_us, time_max(session_give_up_us(self), self->now_us));
 
-    return self->now_us < self->for_us ? self->for_us : wind_down(self);
+    int64_t end_us = self->for_us;
+    if (self->over_us == TIME_NEVER && !has_explicit_end(self))
+        end_us = time_max(end_us, session_observed_us(self));
+    return self->now_us < end_us ? end_us : wind_down(self);
 }
 
 bool session_play(struct session *self, const struct scenario *scenario, struct err_info *why) {
@@ -394,6 +410,7 @@ enum err session_open(struct session *self, const struct session_options *option
     self->over_us = TIME_NEVER;
     self->for_us = options->for_us;
     self->settles = options->settles;
+    self->observes_last_fault = options->observes_last_fault;
     self->interactive = options->interactive;
     self->recorded = options->trace_path != NULL;
 

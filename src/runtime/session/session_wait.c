@@ -1,7 +1,7 @@
 /* Puts into words what a session waits for.  In the order of a run, that is the start of its nodes,
- * the current line of its scenario, the time of --time, and at its end the last command and the
- * properties that are still open.  The kind of node adds what only it knows, such as which node is
- * still starting. */
+ * the current line of its scenario, the effect of the last fault, the time of --time, and at its
+ * end the last command and the properties that are still open.  The kind of node adds what only it
+ * knows, such as which node is still starting. */
 #include "runtime/session/session_wait.h"
 
 #include "core/base/node.h"
@@ -112,6 +112,12 @@ static bool describe(const struct session *self, struct session_wait *out, struc
     if (!set_is_empty(unfinished.busy)) {
         text_addf(what, "%s on %s", unfinished.busy_until, short_names(unfinished.busy).data);
         out->until_us = out->since_us + state->patience_us;
+        return true;
+    }
+
+    if (session_observed_us(self) > time_max(self->now_us, self->for_us)) {
+        text_add(what, "the effect of the last fault");
+        out->until_us = session_observed_us(self);
         return true;
     }
 

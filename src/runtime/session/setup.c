@@ -153,6 +153,11 @@ static const char *find_other_kind(const char *bytes, size_t length) {
     return text_starts(start.data, RESULTS_BEGIN) ? "a file of results" : NULL;
 }
 
+static bool is_empty(const struct scenario *scenario) {
+    return scenario->count == 0 && scenario->header.given == 0 && scenario->beside_line == 0 &&
+           scenario->needs_line == 0;
+}
+
 /* Parses and checks the text of the scenario that diagnostics->source names.  Returns it in memory
  * from malloc, or NULL after adding the errors. */
 static struct scenario *parse(const char *bytes, size_t length, struct diagnostics *diagnostics) {
@@ -191,6 +196,11 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
     scenario->text_hash = hash_bytes(bytes, length);
     if (diagnostics->exit == EXIT_HOLDS)
         check_gallery(scenario, diagnostics);
+    if (diagnostics->exit == EXIT_HOLDS && is_empty(scenario))
+        diagnostics_add(
+            diagnostics, EXIT_USAGE, 0, 0,
+            text_temp("%.300s: the scenario is empty; it needs a line such as `expect leader`",
+                      diagnostics->source));
     if (diagnostics->exit == EXIT_HOLDS)
         return scenario;
 

@@ -229,6 +229,7 @@ NUMBERS = Sentences(
     (r"(?:downtime <span>|no downtime)(?: so far)? \(outside\)",
      lambda m, span: m.world.header.get("outside_client") and lasts(span or "0 s", *m.downtime("outside"))),
     (r"downtime <span>" + GOES_ON, lambda m, span: lasts(span, *m.downtime()) and m.leader_is_lost()),
+    (r"no leader at the end", lambda m: m.downtime()[0] == 0 and m.leader_is_lost()),
     (r"split brain <span>" + GOES_ON, lambda m, span: lasts(span, *m.split_brain()) and m.is_split()),
     (r"split brain <span>(?: so far)?", lambda m, span: lasts(span, *m.split_brain())),
     (r"no split brain", lambda m: m.split_brain()[0] == 0 and not m.is_surely_split() and not m.violates_s2(m.now_us)),

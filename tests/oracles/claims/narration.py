@@ -21,7 +21,7 @@ QUOTES = Sentences(
     (r'Node <node>: "I am starting a pre-vote\."', lambda s, name: s.is_a("pre_vote", name)),
     (r'Node <node>: "I request your votes in term <term>\."',
      lambda s, name, term: s.is_a("role", name, role="candidate", term=term)),
-    (r'Node <node>: "Periodic work: write <count> in term <term>\."',
+    (r'Node <node>: "Periodic work: <count> write<s> so far in term <term>\."',
      lambda s, name, count, term: s.is_a("leader_write", name, count=count, term=term)),
     (r'Node <node>: "My role is now `([\w-]+)`[:.].*"', lambda s, name, role: s.is_a("role", name, role=role)),
     (r'Node <node>: "I am (?:an? )?([\w-]+)[:.].*"', lambda s, name, role: s.is_a("role", name, role=role)),

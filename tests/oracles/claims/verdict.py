@@ -91,6 +91,9 @@ REASONS = Sentences(
     (r"the expectation (?:in line |at .*:)<count>(?: and <count> more were| was) not met",
      lambda m, line, more: unmet_lines(m.world)[:1] == [int(line)] and
      len(expectations(m, False)) == 1 + int(more or 0)),
+    (r"no violation, but no expectations were given",
+     lambda m: all_are_met(m, None) and not m.world.violations and m.leader_is_lost()),
+    (r"no node ever led, and no expectations were given", lambda m: all_are_met(m, None) and m.first_us is None),
     (r"a fault found no node to strike", lambda m: expectations(m, False) and not has_failed(m.world)),
     (r"split brain of <nodes>", lambda m, names: violates(m, "S2") and were_split(m, names)),
     (r"an outage lasted longer than the limit of <span>",
@@ -153,6 +156,7 @@ DETAILS = Sentences(
     (r"writes: <count> acknowledged(?:, (none|[\d,]+) of them lost.*)?", lambda m, count, lost: writes_are_lost(m, lost or "none", count)),
     (r"(none|[\d,]+) of <count> acknowledged write<s> lost", writes_are_lost),
     *OF_CLIENTS,
+    (r"`end` cut the run short: .*", lambda m: bool(m.world.commands)),
     (r"The run ends without a leader\. .*", Measures.leader_is_lost),
     (r"an election without a quorum has two leaders while they cannot reach each other; .*", lambda m: m.claimed_us() > 0),
     (r"<nodes> never ran for leader; .*",

@@ -76,7 +76,7 @@ explain --format json results
 t.jsonl --at 2s --view why --no-terminal --keys screen
 run --engine sim --seed 1 --trace o.jsonl first-election
 run --engine sim --seed 1 --format json first-election
-run -q --engine threads -n 2 --time 1ms --format tap -
+run -q --engine threads -n 2 --format tap led.ring
 run -q --engine sim --seed 1 --report o.html --report o.md leader-dies
 test --only random --seeds 1..3 -q --set fault-time=1s
 test --only scenarios -n 3 --quorum none
@@ -98,7 +98,7 @@ list properties
 test --only random --seeds 1..2 --break vote-timeout -n 2 -q --keep . --set shrink=no
 test --only random --seeds 1..1 --break vote-timeout -n 2 -q --keep . --report o.md
 test --only model -n 2 --break vote-timeout --trace o.jsonl --keep .
-run --format json --engine sim --seed 1 -n 2 --time 20ms - -- sh node.sh
+run --format json --engine sim --seed 1 -n 2 led.ring -- sh node.sh
 run -q -n 2 --format tap led.ring -- sh node.sh
 test --only random -q --seeds 1..1 -n 2 --set fault-time=5ms -- sh slow-node.sh
 test --only model -q -n 2 --set states=200 -- sh node.sh

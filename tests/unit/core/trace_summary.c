@@ -325,7 +325,7 @@ TEST(what_begins_as_the_run_ends_is_not_nothing) {
     STORY(play, "0 ABC start\n"
                 "10 A leads\n"
                 "100 A stops\n"
-                "100 numbers => no new leader, downtime 0 s (still going on when the run ended), "
+                "100 numbers => no new leader, no leader at the end, "
                 "no split brain\n"
                 "150 B leads\n"
                 "200 C leads\n"
