@@ -18,6 +18,7 @@
 #include "campaign/run_entry.h"
 #include "core/base/macros.h"
 #include "core/base/require.h"
+#include "core/scenario/setting.h"
 #include "report/command_line.h"
 #include "runtime/session/setup.h"
 #include "runtime/threads/waiting.h"
