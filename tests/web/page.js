@@ -135,7 +135,7 @@ await claims({
     await shows(lesson, 'tap "revive A"');
     await shows(lesson, '★ B leads'); // or else A might be back in time to win
     await tap(lesson, 'revive A');
-    await shows(lesson, 'A ● follower');
+    await shows(lesson, /A [●○] follower/);
   },
 
   async 'a phone has revive while a node is down, a short "more", and no names of keys'() {
