@@ -917,12 +917,19 @@ def check_failure(run, world):
                     if event["event"] != "lease")
 
 
+def rounded_window(printed):
+    """The first and last microsecond that are rounded to this time."""
+    first_us, last_us = window(printed)
+    half_us = (last_us + 1 - first_us) // 2
+    return max(0, first_us - half_us), last_us - half_us
+
+
 def check_dashboard(run, world, story):
     """Its times count from the beginning of the incident, which it does not show: some such beginning must fit."""
     at_us = run.random.randrange(world.end_us + 1)
     size = run.random.choice(["80x24", "120x40", "100x30"])
     shown = screen(run, at_us, size)
-    lines = re.findall(r"\+(\d\.\d|\d\d+) {1,3}(?:[^\w\s] )?(\S.*?)(?=  | [│┃║╭╰┌└]|[│┃║╭╰┌└]|$)",
+    lines = re.findall(r"\+(\d+\.\d|\d\d+) {1,3}(?:[^\w\s] )?(\S.*?)(?=  | [│┃║╭╰┌└]|[│┃║╭╰┌└]|$)",
                        shown.split("\n", 2)[-1], re.M)
     if not lines:
         return
@@ -935,7 +942,7 @@ def check_dashboard(run, world, story):
 
     def faults(began_us):
         return [fault for offset, text in lines
-                if (fault := fault_of(world, text, *(began_us + us for us in window(offset))))]
+                if (fault := fault_of(world, text, *(began_us + us for us in rounded_window(offset))))]
 
     times = {t_us for step in story for t_us in [step["t_us"]] + [world.event(seq)["t_us"] for seq in step["events"]]}
     fewest = None
