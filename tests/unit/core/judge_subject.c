@@ -56,6 +56,7 @@ TEST(own_properties_are_numbered_once_and_apply_to_those_who_bring_them) {
 
 TEST(a_row_and_one_function_are_enough_for_a_verdict) {
     begin(&toy);
+    JUDGE("0 A starts");
     JUDGE("0 A wins term 1 until 100");
     struct verdict verdict = verdict_of(&monitor, trace.now_us, 0);
     assert_string_equal(verdict_reason(&verdict, NULL).data, "no violation");

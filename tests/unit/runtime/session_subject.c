@@ -82,7 +82,7 @@ TEST(a_subject_is_chosen_by_its_name_and_starts_on_the_engines_that_it_has) {
     const struct session_options options = { .header = &header, .for_us = US_PER_S };
     struct session *session = malloc(sizeof *session);
     struct event event;
-    assert_true(set_up("engine=sim,program=toy", ""));
+    assert_true(set_up("engine=sim,program=toy", "end"));
     assert_ptr_equal(header.subject, &toy);
 
     assert_int_equal(session_open(session, &options), ERR_NONE);
@@ -101,13 +101,13 @@ TEST(its_setting_is_refused_as_an_option_of_others_and_ignored_in_their_files) {
     assert_int_equal(toy_setup(&header)->nap_us, 2 * US_PER_S);
     assert_true(set_up("program=/bin/sh", "nap 2s"));
     assert_int_equal(toy_setup(&header)->nap_us, 0);
-    assert_false(set_up("nap=2s", ""));
+    assert_false(set_up("nap=2s", "end"));
     EXPECT_TEXT(diagnostics.first.text, "--set nap is only for toy");
 }
 
 TEST(another_run_inherits_only_the_settings_that_its_subject_takes) {
     struct settings settings;
-    assert_true(set_up("nap=2s,program=toy", ""));
+    assert_true(set_up("nap=2s,program=toy", "end"));
     settings_of_run(&header, &settings);
     assert_true(toy_setup(&header)->is_complete && !toy_setup(&settings)->is_complete);
 
@@ -138,13 +138,13 @@ static const struct subject *read_back(const char *more) {
 }
 
 TEST(its_trace_reads_back_as_its_own) {
-    assert_true(set_up("program=toy", ""));
+    assert_true(set_up("program=toy", "end"));
     assert_ptr_equal(read_back(""), &toy);
 }
 
 TEST(what_may_be_of_a_subject_that_is_left_out_is_not_taken_for_a_program) {
-    assert_false(set_up("program=sh", ""));
-    assert_true(set_up("program=/bin/sh", ""));
+    assert_false(set_up("program=sh", "end"));
+    assert_true(set_up("program=/bin/sh", "end"));
     assert_ptr_equal(read_back(""), &subject_program);
     assert_null(read_back(",\"timeouts\":\"short\""));
 }

@@ -34,6 +34,18 @@ static void happen(int64_t t_us, enum event_kind kind, uint8_t node) {
     monitor_event(&monitor, &event);
 }
 
+/* A service is only ready once one of its copies leads. */
+static void lead_from_start(uint8_t node) {
+    struct event event;
+    make_event(&event, 0, EVENT_ROLE, node);
+    event.role = ROLE_LEADER;
+    monitor_event(&monitor, &event);
+
+    make_event(&event, 0, EVENT_LEASE, node);
+    event.lease_until_us = TIME_NEVER;
+    monitor_event(&monitor, &event);
+}
+
 enum { BEGINS = 1, PLAIN_ENDS = 2, NO_EVERY = 4, NO_GROUP = 8, NOT_READY = 16 };
 
 static void begin_service(unsigned options) {
@@ -56,6 +68,7 @@ static void begin_service(unsigned options) {
     for (uint8_t node = A; node <= D; node++)
         happen(0, EVENT_START, node);
     happen(0, EVENT_ROLE, D);
+    lead_from_start(A);
     if (!(options & NOT_READY))
         happen(0, EVENT_READY, NODE_NONE);
 }
