@@ -31,19 +31,18 @@ choice A sends a last message
 choice a monitor tells them
 choice the heartbeats stop
 
-say Kill the leader (press K, with Shift). Watch the bars of B and C, and then
-say the ring. ◇ B is a pre-vote, in which B finds out whether it may be the
-say candidate. ◉ B is its request for votes.
+say Kill the leader (press K, with Shift). Watch the bars, and then the ring.
+say ◇ B is a pre-vote: B asks if it may be the candidate. ◉ B requests votes.
 slow 5
 ask kill leader
 demands that any majority of the nodes can elect a leader. That is not so if
 demands it lacks a lock server or voters; see "Who votes" in `help nodes`.
 +0s  expect leader in others within 20P
+answer 3
 
 say Nobody told B and C. The heartbeats stopped, and their votes for A expired.
 say The first name in the alphabet has priority, so B became the candidate, and
 say it got two of three votes.
-answer 3
 
 say That was a failover: a new leader took over. You can experiment at any time,
 say and return to the lesson afterwards (press Enter).

@@ -22,12 +22,12 @@ slow 2
 stop-clock
 ask isolate A
 +0s  expect no leader within 10s
+answer 1
 
 say The clock is stopped. A's lease has just expired, so A has stopped leading.
 say The votes of B and C are still valid for a moment, so no other node can lead
 say yet. This short gap prevents two leaders at the same time.
 stop-clock
-answer 1
 
 say Now the votes expire. B and C get no answer from A, skip it, and elect B.
 +0s  expect leader B within 10s
@@ -40,18 +40,17 @@ say A heartbeat takes time to go round the ring. When does the lease begin?
 choice when the heartbeat is sent
 choice when it returns with the votes
 
-say Delay all messages (type :delay 150ms and press Enter). Each of the three
-say hops then takes 0.2 s. A lease lasts 3 s here. Watch how much of it B has
-say left each time a heartbeat returns.
+say Delay all messages (type :delay 150ms and press Enter). A round then takes
+say 0.6 s. Watch how much of its 3 s lease B has left when a heartbeat returns.
 slow 3
 ask delay 150ms
 +0s  expect stable for 3H
+answer 1
 
 say B never has more than 2.4 s, because the trip has used up 0.6 s. The votes
 say were given during the trip, and the lease must not outlast them. So a slow
 say heartbeat makes the lease shorter, but never unsafe.
 slow 3
-answer 1
 
 say A lease expires before the votes that it is based on, although every node
 say measures time with its own clock.

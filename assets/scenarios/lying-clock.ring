@@ -20,6 +20,7 @@ say 60 of every 100 ticks, so it runs at 40 % of the right speed.
 ask drift A -60%
 +0s  expect violation lease-within-votes within 10s
 +0s  expect stable for 5H
+answer 3
 
 say In real time, A's lease now lasts longer than the votes for A. No node can
 say notice that. Only this screen, which sees all nodes, calls it unsafe.
@@ -32,7 +33,6 @@ say This is a split brain, in spite of the majority. By their clocks, B and C
 say waited long enough. By its own clock, A still leads. A wrong hour would do
 say no harm, and a fast clock would only end the lease early.
 stop-clock
-answer 3
 
 say Both leaders write to a shared resource, such as a disk. Can the resource
 say tell the old leader from the new one?
@@ -41,12 +41,12 @@ choice no, it has no better clock
 choice yes, by their terms
 
 say Each write carries the term of its leader. The resource has seen term 2, so
-say it refuses A's write of term 1. That is called fencing, and it needs no
-say clock. A safe system uses both leases and fencing.
+say it refuses A's write of term 1. That is called fencing.
 slow 2
 +0s  expect write refused within 10s
 stop-clock
 answer 2
 
+say Fencing needs no clock. A safe system uses both leases and fencing.
 say Next: Raft, an election that has terms and majorities, but no leases.
 stop-clock

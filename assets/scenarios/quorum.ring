@@ -19,11 +19,11 @@ say Kill C (press 3 and k), and watch A's lease.
 slow 2
 ask kill C
 +0s  expect no leader within 10s
+answer 2
 
 say Two votes are too few, so the lease expired. Why not count only the live
 say nodes? Because A and B cannot know which nodes are alive. They only know
 say that C and D do not answer.
-answer 2
 +0s  expect no leader within 0s
 
 say Revive C (press 3 and r), and then D (press 4 and r).
@@ -41,11 +41,11 @@ say nodes into groups that cannot reach each other.
 ask partition A B | C D
 +0s  expect no leader within 10s
 +0s  expect no leader for 1s
+answer 3
 
 say To A and B this looks the same as before: C and D do not answer. But C and D
 say are alive, and miss A and B. If half were enough, both sides would elect a
 say leader. At most one side can have a majority, and here neither has one.
-answer 3
 
 say Heal the network (press h).
 ask heal

@@ -15,15 +15,13 @@ stop-clock
 choice all do so at once
 choice each waits for a random time
 
-say Continue, and watch which node becomes a candidate.
-stop-clock
-wait key
+say Watch which node becomes a candidate.
 +0s  expect agreement within 10s
+answer 2
 
 say Each node chose a random timeout of 150 to 300 ms. The node whose timeout
 say expired first voted for itself and requested votes from all others. A node
 say has one vote in each term, and gives it to the first candidate that asks.
-answer 2
 
 say Suppose that all three timeouts expire at the same instant. Who wins the
 say term?
@@ -42,8 +40,7 @@ demands gallery's raft does, so that all vote for themselves and none wins.
 +0s  expect no leader for 3d
 
 say Each node has voted for itself, and has no vote left for another. So each
-say has one vote, but needs two. That is a split vote, and this term will have
-say no leader.
+say has one vote, but needs two. That is a split vote: this term has no leader.
 stop-clock
 answer 2
 
@@ -64,11 +61,11 @@ demands it lacks a lock server or voters; see "Who votes" in `help nodes`.
 +0s  expect agreement in majority within 10s
 demands that an isolated leader keeps its role, as it does without a lease.
 +0s  expect leader in minority within 0s
+answer 2
 
 say Two nodes claim to lead, in different terms, and yet this is safe. In Raft a
 say write is committed, and acknowledged, only when a majority has stored it.
 say The old leader reaches no other node, so it cannot commit anything.
-answer 2
 
 say Heal the network (press h). The old leader then sees the new term, and
 say becomes a follower.

@@ -14,15 +14,17 @@ say any other. Continue, and watch ◇ E, which is on its way to A.
 slow 50
 stop-clock
 wait key
-+0.7d  stop-clock
 
-say ∅ E shows where A dropped it. The other four went on to their next node.
++0.7d  say ∅ E shows where A dropped it. The other four went on to their next node.
 stop-clock
 
-say A also drops the pre-votes of D, C and B, one after another. Then only ◇ A
-say is left, and no node has voted yet.
+say A also drops the pre-votes of D, C and B, one after another.
 slow 25
-+3d    stop-clock
+stop-clock
+wait key
+
++3d    say Now only ◇ A is left, and no node has voted yet.
+stop-clock
 
 say When its pre-vote has gone round the ring, A requests votes, shown as ◉ A. A
 say majority of the votes makes it the leader.

@@ -19,14 +19,15 @@ say B took the next number, and C voted for it. Every message carries the term
 say of its sender. If a message of term 1 arrived now, B and C would see that it
 say is out of date, and ignore it.
 
-say A comes first in the alphabet, and led before. What happens when it returns?
-choice A takes over again
-choice A follows B
-
 say Revive A (press r). After a crash a node knows only what it has stored on
 say its disk: its term and its last vote. So A starts in term 1.
 stop-clock
 ask revive A
+
+say A comes first in the alphabet, and led before. What happens next?
+stop-clock
+choice A takes over again
+choice A follows B
 
 say Continue, and watch A's box. A revived node first waits until any vote that
 say it gave before the crash has expired. Then it answers B's heartbeat.
@@ -49,10 +50,10 @@ say Kill the leader (press K).
 ask kill leader
 +0s  expect leader A within 10s
 +0s  expect term A >= 3 within 0s
+answer 2
 
 say No term is used twice, so of two leaders the later one always has the higher
 say term. Nodes can therefore tell old from new without a clock.
-answer 2
 +0s  expect agreement within 10s
 
 say Next: how many votes a leader needs, and why.

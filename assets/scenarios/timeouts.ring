@@ -20,12 +20,12 @@ slow 5
 stop-clock
 ask pause A
 +0s  expect role B pre-candidate within 10s
+answer 2
 
 say The clock is stopped at the timeout, and B starts a pre-vote. B and C have
 say heard nothing from A, exactly as if it had been killed. From outside, a
 say paused node looks the same as one that is down or isolated.
 stop-clock
-answer 2
 
 say A timeout is only a guess, and this one was wrong, because A is alive. But B
 say and C cannot know that, so they elect B.
@@ -42,10 +42,10 @@ slow 4
 ask resume A
 +0s  expect no leader in A for 1H
 +0s  expect agreement within 10s
+answer 2
 
 say A checked its clock before it did anything else. Its lease had expired, so
 say it did not lead even for a moment. Then it heard from B, and followed it.
-answer 2
 +0s  expect leader B within 0s
 
 say Short timeouts detect a failure sooner, but raise more false alarms. Here a

@@ -28,11 +28,11 @@ demands it lacks a lock server or voters; see "Who votes" in `help nodes`.
 +0s  expect leader in majority within 20P
 +0s  expect agreement in majority within 20P
 +0s  expect leader in majority for 1P
+answer 3
 
 say With a quorum, A got only two of the three votes that it needs. It stopped,
 say and then the others elected C. Without a quorum, A never stopped, and C was
 say elected as well. Two leaders at once are called a split brain.
-answer 3
 
 say A client is a program that uses the cluster. On each side, a client has sent
 say a write, such as a booking. Without a quorum, both writes were acknowledged
@@ -48,11 +48,11 @@ ask heal
 +0s  expect agreement within 20P
 demands that a leader whom all nodes follow stays, even if another has priority.
 +0s  expect stable for 3P
+answer 2
 
 say Without a quorum, C had to give way, and its acknowledged write is LOST: the
 say client was told that it has a booking, but it has none. With a quorum, one
 say client had to wait, but nothing was lost. That is what a majority is for.
-answer 2
 
 say Why did A win without a quorum, although its term was lower? There any node
 say can start a new term alone, so terms mean nothing, and the first name in the

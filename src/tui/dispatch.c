@@ -17,6 +17,7 @@
 #include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
+#include "tui/model/journal.h"
 #include "tui/model/lesson.h"
 #include "tui/model/pending.h"
 #include "tui/pages/timeline.h"
@@ -71,6 +72,7 @@ static bool lesson_takes(struct dashboard *d, int *code) {
         !player_key(&d->session->player, code_name(*code).data))
         return false;
 
+    journal_add_key(d, code_name(*code).data);
     *code = CODE_NONE;
     /* A plain Enter only turns the page. */
     d->lesson.keyed = page.wants == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER).data);
@@ -179,6 +181,10 @@ static bool passes_through(const struct dashboard *d, int code) {
 void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     const int code = pressed->code;
     REQUIRE(d->selected < d->view->nodes);
+
+    /* A second Enter must not cut the return to a lesson's page short. */
+    if (journal_is_replaying() && code == CODE_ENTER)
+        return;
 
     if (code != CODE_RESIZE) {
         d->first_start = false;

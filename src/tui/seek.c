@@ -1,4 +1,4 @@
-/* Simulates a run as fast as possible up to the time of --at. */
+/* Simulates a run as fast as possible up to the time of --at, or back to the page of a lesson. */
 #include "tui/seek.h"
 
 #include "runtime/session/engine.h"
@@ -6,6 +6,8 @@
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
+#include "tui/model/journal.h"
+#include "tui/model/lesson.h"
 #include "tui/model/speed.h"
 #include "tui/tui_options.h"
 #include "tui/widgets/page.h"
@@ -24,6 +26,10 @@ void seek_stop(struct dashboard *d) {
     engine_jump(&d->session->engine, d->present_us);
     intake_events(d); /* the rest of this instant */
     d->seeking = false;
+    if (journal_is_replaying()) {
+        lesson_resume(d);
+        return;
+    }
 
     speed_apply(d);
     speed_set_paused(d, true);
@@ -31,12 +37,22 @@ void seek_stop(struct dashboard *d) {
     open_view(d);
 }
 
+/* Simulates a part of the way.  Returns false once there is nothing left to simulate. */
+static bool advance(struct dashboard *d) {
+    const bool replays = journal_is_replaying();
+    int64_t to_us = replays ? d->present_us : d->next->given->at_us;
+    if (replays && d->up_to_date && !journal_replay_step(d, &to_us))
+        return false;
+
+    engine_jump(&d->session->engine, to_us);
+    intake_events(d);
+    return !d->ended && (replays || !d->up_to_date);
+}
+
 void seek_continue(struct dashboard *d) {
     const int64_t until_us = clock_now_us() + TURN_US;
     for (int i = 0; i < TURN_STEPS && clock_now_us() < until_us; i++) {
-        engine_jump(&d->session->engine, d->next->given->at_us);
-        intake_events(d);
-        if (d->up_to_date || d->ended) {
+        if (!advance(d)) {
             seek_stop(d);
             return;
         }
@@ -47,7 +63,8 @@ void seek_continue(struct dashboard *d) {
 
 void seek_begin(struct dashboard *d) {
     const bool first = d->next->number == 1;
-    if (first && d->live && d->next->given->has_at) {
+    journal_begin_run(d);
+    if (journal_is_replaying() || (first && d->live && d->next->given->has_at)) {
         d->seeking = true;
         d->first_start = false;
         seek_continue(d);

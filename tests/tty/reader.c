@@ -17,19 +17,18 @@ static void after(const char *page, const char *keys) {
 
 int main(void) {
     pty_start(&pty, &(struct pty_setting){ 0 }, (const char *const[]){ "first-election", NULL });
-    when("Each box is a node", "k"); /* too early, so the lesson begins again */
-    when("did not ask for", "\r");
+    when("Each box is a node", "k"); /* too early, so Enter undoes it */
+    when("undoes your experiment", "\r");
     after("Each box is a node", "\r");
     ok(pty_shows(&pty, "watch ..."), "the election is watched");
-    when("Enter to continue", "\r");
     after("The node with the star leads", "\r");
     after("This message is the heartbeat", "\r");
     when("your turn: press .", "...");
     when("Enter to continue", "\r");
     when("what do you think?", "3");
     when("your turn: kill leader", "K");
-    after("(press K, with Shift)", "\r"); /* it stands until the others have elected one */
-    after("you were right", "\r");
+    after("you were right", "\r"); /* once the others have elected one */
+    after("Nobody told B and C", "\r");
     when("Enter begins lesson 2", "\r");
     when("Leaders are numbered", "L");
     ok(pty_shows(&pty, "✓ first-election"), "the lesson is done");

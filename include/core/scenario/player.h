@@ -77,7 +77,7 @@ struct player {
     int page, page_lines; /* the lines on display */
     bool read;            /* the reader has responded to that page */
     bool turned;          /* the reader has just turned it */
-    bool eventful;        /* something has happened since the last key, so the page must stay */
+    bool stays;           /* it waits for Enter once more, instead of turning when its lines end */
     int printed;          /* lines that player_next_text() has passed */
     int question, guess;  /* index of the first choice; the reader's, from 1, or 0 */
     bool interrupted;     /* see player_interrupt() */

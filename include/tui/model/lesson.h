@@ -2,7 +2,7 @@
  *
  * A page describes what is on the screen, so Enter first returns from the past or from another page
  * of the dashboard.  A fault that the page does not ask for interrupts the lesson, and Enter then
- * starts it again. */
+ * restores the page and the cluster from the journal (journal.h). */
 #pragma once
 
 #include <stdbool.h>
@@ -45,8 +45,10 @@ bool lesson_is_off_track(const struct dashboard *d);
 bool lesson_describe_off_track(const struct dashboard *d, struct text *out);
 /* The second run has failed: a lesson that uses it goes on without. */
 void lesson_lose_world(struct dashboard *d);
-/* Starts an interrupted lesson again.  Otherwise it shows the screen that the lesson expects, and
- * lets a waiting clock run. */
+/* Restarts an interrupted lesson, on the same page if possible.  Otherwise it shows the screen that
+ * the lesson expects, and lets a waiting clock run. */
 void lesson_return(struct dashboard *d);
+/* Ends the replay that lesson_return() has requested, and hands the lesson back to the reader. */
+void lesson_resume(struct dashboard *d);
 /* From now on the lesson expects the screen as it is. */
 void lesson_adopt_look(struct dashboard *d);

@@ -105,6 +105,15 @@ static bool is_riddle(const struct player *self) {
     return self->stage == STAGE_WATCH && current(self)->kind == STATEMENT_RIDDLE;
 }
 
+/* Does no other page follow the current line? */
+static bool is_last_page(const struct player *self) {
+    for (int i = self->index; i < self->count; i++) {
+        if (self->line[i].statement.kind == STATEMENT_SAY)
+            return false;
+    }
+    return true;
+}
+
 /* Does the player ignore the run?  Once interrupted it does, unless it watches a riddle. */
 static bool is_suspended(const struct player *self) {
     return self->interrupted && !is_riddle(self);
@@ -315,7 +324,7 @@ static bool report(struct player *self, bool met, int64_t now_us, int64_t done_u
         struct text told = text_local(EVENT_TEXT_BYTES);
         event_add_statement(out->text, &self->state->elect.timers, &told);
         remark(self, true, "not so: ", told.data);
-        self->eventful = true;
+        self->stays = true;
     }
 
     condition_decided(&self->watch, condition, self->state, now_us);
@@ -391,12 +400,13 @@ static bool judge(struct player *self, int64_t now_us, struct player_action *out
 
     const int64_t done_us = met ? self->held_us : time_min(now_us, end_us);
 
-    /* If the wait took time, the reader has had something to watch, and the page must stay. */
-    self->eventful = !self->pressed && (self->eventful || done_us > self->start_us);
+    /* If the wait took time, the last page must not close while the reader watches. */
+    self->stays =
+        !self->pressed && (self->stays || (done_us > self->start_us && is_last_page(self)));
     if (met && is_riddle(self)) { /* skip its solution */
         remark(self, false, "✓ solved, well done!", "");
         self->this_page.pauses = true;
-        self->eventful = true;
+        self->stays = true;
 
         /* scenario_solution() is the index of the `expect` that ends the solution, which
          * next_line() then passes.  The parser has made sure that there is one. */
@@ -515,7 +525,7 @@ static bool await_reader(struct player *self, int64_t now_us, struct player_acti
 
     self->read = true;
     /* What was asked for has effects to watch, so its page stays; a key or a guess has none. */
-    self->eventful = self->stage == STAGE_ASK;
+    self->stays = self->stage == STAGE_ASK;
     if (self->stage == STAGE_ASK && !done)
         return submit(self, now_us, out); /* the reader pressed Enter to have it done */
 
@@ -569,7 +579,7 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
         self->page_lines = scenario_page_lines(self->line, self->count, self->index);
         self->index += self->page_lines - 1;
         self->read = false;
-        self->eventful = false;
+        self->stays = false;
         memset(&self->this_page, 0, sizeof self->this_page);
         break;
     case STATEMENT_CHOICE:
@@ -583,17 +593,19 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
     case STATEMENT_ANSWER: {
         const char *right = self->line[self->question + statement->right_choice - 1].statement.text;
         if (self->guess == statement->right_choice)
-            remark(self, false, "✓ you were right", "");
+            remark(self, false, "✓ you were right: ", right);
         else if (self->guess == 0)
             remark(self, false, "the answer: ", right);
         else
             remark(self, true, "✗ no; the answer: ", right);
+        self->stays = true;
         break;
     }
     case STATEMENT_STOP_CLOCK:
         /* The dashboard reads these: it stops its clock while it waits for the reader, or slows
          * it down. */
         self->this_page.pauses = true;
+        self->stays = true;
         break;
     case STATEMENT_SLOW:
         self->this_page.slower = statement->slow_factor;
@@ -621,7 +633,7 @@ bool player_waits_for_turning(const struct player *self) {
     if (self->stage != STAGE_NEXT || !self->reader || self->page_lines == 0)
         return false;
     if (page_ends(self))
-        return !self->read || self->eventful;
+        return !self->read || self->stays;
 
     /* Lines that are shown below the page may begin while it is still being read. */
     const enum statement_kind kind = current(self)->kind;
@@ -660,8 +672,8 @@ static bool await_line(struct player *self, int64_t now_us, struct player_action
     if (now_us >= due_us(self))
         return begin_line(self, now_us, out);
 
-    /* A delay within a page lets the run go on, which the reader is to see before it turns. */
-    self->eventful |= !page_ends(self);
+    /* A delay lets the run go on, which the reader is to see before the last page closes. */
+    self->stays |= !page_ends(self) && is_last_page(self);
     return wait_until(due_us(self), out);
 }
 
@@ -866,7 +878,7 @@ bool player_key(struct player *self, const char *name) {
             return false;
         self->turned = true;
         self->read = true;
-        self->eventful = false;
+        self->stays = false;
         return true;
     case STAGE_WATCH:
         if (!enter || current(self)->kind == STATEMENT_EXPECT)

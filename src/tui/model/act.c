@@ -10,6 +10,7 @@
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
+#include "tui/model/journal.h"
 #include "tui/model/lesson.h"
 #include "tui/model/limits.h"
 #include "tui/model/past.h"
@@ -27,6 +28,8 @@ void act_on_ring(struct dashboard *d, const struct command *commands, int count)
     REQUIRE(!d->playhead->past);
 
     lesson_before_act(d, commands, count);
+    for (int i = 0; i < count; i++)
+        journal_add_command(d, &commands[i]);
     engine_submit(&d->session->engine, commands, count);
 
     if (d->answer[0] == '\0') {

@@ -5,15 +5,19 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/player.h"
+#include "core/scenario/setting.h"
 #include "core/scenario/statement.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
+#include "core/trace/header.h"
 #include "core/trace/state.h"
 #include "core/trace/state_faults.h"
 #include "core/trace/subject.h"
 #include "runtime/session/second_run.h"
 #include "runtime/session/session.h"
+#include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/journal.h"
 #include "tui/model/limits.h"
 #include "tui/model/next_run.h"
 #include "tui/model/past.h"
@@ -62,9 +66,12 @@ bool lesson_describe_off_track(const struct dashboard *d, struct text *out) {
     if (!dashboard_lesson_page(d, &page))
         return false;
     if (d->session->player.interrupted && page.wants == PAGE_RIDDLE) {
-        text_add(out, "not solved yet: keep trying; Enter starts the lesson again");
+        text_addf(out, "not solved yet: keep trying; Enter %s",
+                  journal_can_replay(d) ? "undoes your attempt" : "starts the lesson again");
     } else if (d->session->player.interrupted) {
-        text_add(out, "Enter starts the lesson again, as it did not ask for: ");
+        text_addf(out, "Enter %s your experiment: ",
+                  journal_can_replay(d) ? "returns to this page and undoes"
+                                        : "starts the lesson again after");
         command_print(&lesson->unasked, out);
     } else if (d->playhead->past && !lesson->look.past) {
         text_add(out, "this is the past: Enter returns to the lesson");
@@ -99,13 +106,40 @@ static void restore_look(struct dashboard *d) {
         adopt_worlds(lesson, d->second);
 }
 
+/* Ends an experiment by restarting the lesson.  If possible, the new run replays the journal. */
+static void restart(struct dashboard *d) {
+    /* A restart keeps the second world, so that must first be as the lesson found it. */
+    d->lesson.look = d->lesson.first_look;
+    restore_look(d);
+    if (!journal_can_replay(d)) {
+        next_again(d, NULL);
+        return;
+    }
+
+    struct settings simulated;
+    settings_init(&simulated);
+    simulated.engine = ENGINE_SIM;
+    simulated.given = SETTING_BIT(ENGINE);
+    if (next_again(d, &simulated))
+        journal_request_replay();
+}
+
+void lesson_resume(struct dashboard *d) {
+    const bool restored = journal_end_replay(d);
+    restore_look(d);
+    d->lesson.asked = SET_EMPTY; /* so that a node which the page asks for is selected again */
+    speed_apply(d);
+    speed_set_paused(d, d->lesson.holds || d->lesson.look.paused);
+    if (restored)
+        answer_clear(d);
+    else
+        answer_refuse(d, "your page was not reached; the lesson continues from here");
+}
+
 void lesson_return(struct dashboard *d) {
     struct player_page page;
     if (d->session->player.interrupted) {
-        /* A restart keeps the second world, so that must first be as the lesson found it. */
-        d->lesson.look = d->lesson.first_look;
-        restore_look(d);
-        next_again(d, NULL);
+        restart(d);
         return;
     }
 
@@ -146,6 +180,7 @@ void lesson_before_act(struct dashboard *d, const struct command *commands, int 
         if (player_allows(player, &commands[i]))
             continue;
 
+        journal_add_checkpoint(d);
         player_interrupt(player);
         d->lesson.unasked = commands[i];
         hold_clock(d, false); /* the command needs a running clock to show its effect */

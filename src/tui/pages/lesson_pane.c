@@ -259,8 +259,8 @@ static struct rect draw_title(const struct dashboard *d, const struct player_pag
     return draw_frame(cells, rect, FRAME_TOP_LINE, STYLE_KEY, title, leave);
 }
 
-/* Draws the request in the last row of `rect`, and beside it the remark if there is one.  What
- * does not fit goes into the `spare` empty rows above. */
+/* Draws the request in the last row of `rect`, and the remark if there is one.  Both may use
+ * the `spare` empty rows above. */
 static void draw_request(const struct dashboard *d, const struct player_page *page,
                          struct cells *cells, struct rect rect, int spare) {
     const struct player *player = &d->session->player;
@@ -280,8 +280,8 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
     if (off_track || remark[0] == '\0')
         return;
 
-    /* The remark goes above the request if it does not fit beside it and a row is spare. */
-    if (spare >= rows && col + text_columns(remark) >= rect.cols) {
+    /* The remark goes above the request if a row is spare, and otherwise beside it. */
+    if (spare >= rows) {
         /* Keep to the rows above the request.  Take two if the remark wraps and two are spare. */
         rect.rows = row;
         const bool two = spare > rows && text_columns(remark) > rect.cols - 2;

@@ -4,8 +4,8 @@
     lessons.py course          the course, from lesson to lesson with Enter
     lessons.py shuffled SEED   all lessons in a random order, each opened from the library
 
-Each order is played twice: as the pages say, and with a wrong key on every page, after a fault
-has made each lesson start again.  Prints what is amiss, and how many pages were read.
+Each order is played twice: as the pages say, and with a wrong key and an experiment on every
+page.  Prints what is amiss, and how many pages were read.
 """
 import difflib
 import json
@@ -54,8 +54,8 @@ WRONG = [", ,", "W", "< Space", "y Esc"]
 FAULTS = {"key i": "isolate partition heal", "key , , i": "isolate partition heal",
           'type ":loss 10"\nkey Enter': "loss"}
 
-# This note marks the trace of a lesson that has to start again.
-INTERRUPTED = "an unasked fault follows"
+# This note marks the trace of a run that ends with an experiment.
+INTERRUPTED = "that was an experiment"
 
 # One thing to do, in parentheses that begin with "press" or "type".
 DEED = re.compile(r"(?<=type ):.*?(?= and press Enter)|\bp and (?:then )?Enter"
@@ -76,6 +76,7 @@ def pages(name):
     """Each is its text, and the statements below it."""
     found, says = [], False
     for line in (SCENARIOS / f"{name}.ring").read_text().splitlines():
+        line = re.sub(r"^\+\S+ +say ", "say ", line)
         if line.startswith("say ") and not says:
             found.append(["", []])
         says = line.startswith("say ")
@@ -116,7 +117,7 @@ def steps(text, statements, chance):
         elif verb == "riddle":
             yield "your turn, with any keys", "key Enter"
             turns = False
-        elif verb == "expect" or verb.startswith("+"):
+        elif verb == "answer" or statement.endswith("stop-clock"):
             turns = True
     if turns:
         yield "▸ Enter", "key Enter"
@@ -130,14 +131,14 @@ def go_wrong(statements, chance):
 
 
 def interrupt(statements, chance):
-    """A fault that the page does not ask for, and the Enter that starts the lesson again."""
+    """A fault that the page does not ask for, and the Enter that undoes it."""
     verbs = {line.split()[1] for line in statements if line.startswith("ask")}
     faults = [fault for fault, right in FAULTS.items() if not verbs & set(right.split())]
-    return (f'type ":note {INTERRUPTED}"\nkey Enter\n{chance.choice(faults)}\nsleep 3s\n'
-            'wait "Enter starts the lesson again"\nkey Enter')
+    return (f'{chance.choice(faults)}\ntype ":note {INTERRUPTED}"\nkey Enter\nsleep 3s\n'
+            'wait "undoes your"\nkey Enter\nwait-not "undoes your"')
 
 
-def script(name, wrong, chance, interrupted_page=None):
+def script(name, wrong, chance):
     lines, all_pages = [], pages(name)
     for number, (text, statements) in enumerate(all_pages, 1):
         lines.append(f'wait "─ {name}: "\nwait "page {number} of {len(all_pages)} ─"')
@@ -146,11 +147,10 @@ def script(name, wrong, chance, interrupted_page=None):
             last = number == len(all_pages) and i == len(todo) - 1
             wait = f'wait "{"Enter" if last else wanted}"' if not last else 'wait-not "watch ..."'
             lines.append(wait)
-            if number == interrupted_page:
-                return lines + [interrupt(statements, chance)]
             if wrong and i == 0:
-                lines += [go_wrong(statements, chance), wait]
-            if i == len(todo) - 1 and not interrupted_page:
+                lines += [go_wrong(statements, chance), wait, interrupt(statements, chance),
+                          f'wait "page {number} of"', wait]
+            if i == len(todo) - 1:
                 lines.append("sleep 100ms\nscreen -")
             lines.append(keys)
     return lines
@@ -163,8 +163,6 @@ def play(names, course, wrong, seed):
         if not course:
             title = (SCENARIOS / f"{name}.ring").read_text()[2:32]
             lines += ["key L /", f"type {name}", f'click "{title}"']
-        if wrong:
-            lines += script(name, False, chance, chance.randint(1, len(pages(name))))
         lines += script(name, wrong, chance)
     with tempfile.TemporaryDirectory() as folder:
         run = subprocess.run(["ringleader", "--no-terminal", "--engine", "sim", "--seed", "1",

@@ -538,7 +538,7 @@ TEST(a_task_is_shown_below_its_page_until_it_has_taken_effect) {
                "9s key Enter                => 2/2 'Well done.' press Enter\n");
 }
 
-TEST(no_page_is_turned_by_time) {
+TEST(time_does_not_turn_a_page_that_waits_for_enter) {
     static const char only_a_key_turns_it[] = "6ms           => [...]1/2 'one' press Enter\n"
                                               "6ms           => 1/2 'one' press Enter\n"
                                               "6ms key Enter => 2/2 'two' press Enter\n";
@@ -553,12 +553,23 @@ TEST(no_page_is_turned_by_time) {
     STORY(run, "0               => 1/2 'one' do note x\n"
                "5ms user note x => 1/2 'one' press Enter\n");
     STORY(run, only_a_key_turns_it);
-    load_lesson("say one\n+5ms note x\nsay two\n");
+    load_lesson("say one\n+5ms note x\nstop-clock\nsay two\n");
     STORY(run, "0           => 1/2 'one' press Enter\n"
                "0 key Enter => 1/2 'one', until 5ms\n"
                "5ms         => note x, 1/2 'one'\n"
                "5ms ack     => 1/2 'one' press Enter\n");
     STORY(run, only_a_key_turns_it);
+}
+
+TEST(a_page_turns_when_the_action_that_enter_started_ends_unless_it_is_the_last) {
+    load_lesson("say one\n+5ms note x\nsay two\n+5ms note y\n");
+    STORY(run, "0             => 1/2 'one' press Enter\n"
+               "0 key Enter   => 1/2 'one', until 5ms\n"
+               "5ms           => note x, 1/2 'one'\n"
+               "5ms ack       => 2/2 'two' press Enter\n"
+               "5ms key Enter => 2/2 'two', until 10ms\n"
+               "10ms          => note y, 2/2 'two'\n"
+               "10ms ack      => 2/2 'two' press Enter\n");
 }
 
 TEST(while_a_page_is_read_the_ring_is_watched_but_left_alone) {

@@ -1,0 +1,140 @@
+/* Records and replays what the reader of a lesson has done.
+ *
+ * The time of an entry counts from when the player reached its line.  A simulated run then repeats
+ * exactly.  A run on threads had slightly different timing, but each entry still meets the line
+ * that it was meant for. */
+#include "tui/model/journal.h"
+
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/timers.h"
+#include "core/scenario/player.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "runtime/session/engine.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/lesson.h"
+
+enum { ENTRIES_MAX = 512 };
+
+enum journal_kind { JOURNAL_KEY, JOURNAL_COMMAND, JOURNAL_CHECKPOINT };
+
+struct journal_entry {
+    enum journal_kind kind;
+    int line;         /* the player's index */
+    int64_t delay_us; /* since the player reached that line */
+    int64_t t_us;     /* cluster time */
+    struct short_text key;
+    struct command command;
+};
+
+/* It outlives the run in which it was recorded. */
+static struct {
+    struct journal_entry entry[ENTRIES_MAX];
+    int count; /* during a replay: how many have been applied */
+    enum { RECORDING, REPLAY_REQUESTED, REPLAYING } mode;
+    struct {
+        int count; /* of entries, including its own; 0: there is no checkpoint */
+        int lines;
+        uint8_t nodes, selected;
+        uint32_t speed_permille;
+        struct lesson_look look;
+    } checkpoint;
+} journal;
+
+/* ---- recording -------------------------------------------------------------------------- */
+
+/* Appends the entry at the player's current position.  Returns false if the journal is full. */
+static bool append(const struct dashboard *d, struct journal_entry entry) {
+    if (journal.count == ENTRIES_MAX)
+        return false;
+
+    entry.line = d->session->player.index;
+    entry.delay_us = d->present_us - d->session->player.done_us;
+    entry.t_us = d->present_us;
+    journal.entry[journal.count++] = entry;
+    return true;
+}
+
+void journal_add_key(const struct dashboard *d, const char *name) {
+    (void)append(d, (struct journal_entry){ .kind = JOURNAL_KEY, .key = short_format("%s", name) });
+}
+
+void journal_add_command(const struct dashboard *d, const struct command *command) {
+    (void)append(d, (struct journal_entry){ .kind = JOURNAL_COMMAND, .command = *command });
+}
+
+void journal_add_checkpoint(const struct dashboard *d) {
+    const bool added = append(d, (struct journal_entry){ .kind = JOURNAL_CHECKPOINT });
+    journal.checkpoint.count = added ? journal.count : 0;
+    journal.checkpoint.lines = d->session->player.count;
+    journal.checkpoint.nodes = d->view->nodes;
+    journal.checkpoint.selected = d->selected;
+    journal.checkpoint.speed_permille = d->speed_permille;
+    journal.checkpoint.look = d->lesson.look;
+}
+
+/* ---- replaying -------------------------------------------------------------------------- */
+
+bool journal_can_replay(const struct dashboard *d) {
+    const struct trace_header *header = &d->session->header;
+    return journal.checkpoint.count > 0 && d->played.scenario == NULL &&
+           (header->engine == ENGINE_SIM || header->subject->has_known_rules);
+}
+
+void journal_request_replay(void) {
+    journal.mode = REPLAY_REQUESTED;
+}
+
+void journal_begin_run(const struct dashboard *d) {
+    /* The lesson's file has been read again, and may have been edited. */
+    const bool matches = journal.checkpoint.lines == d->session->player.count &&
+                         journal.checkpoint.nodes == d->view->nodes;
+    journal.mode = journal.mode == REPLAY_REQUESTED && matches ? REPLAYING : RECORDING;
+    journal.count = 0;
+}
+
+bool journal_is_replaying(void) {
+    return journal.mode == REPLAYING;
+}
+
+bool journal_replay_step(struct dashboard *d, int64_t *until_us) {
+    struct player *player = &d->session->player;
+    struct player_page page;
+    if (journal.count == journal.checkpoint.count || !dashboard_scenario_step(d, &page))
+        return false;
+
+    /* While the lesson advances by itself, take small steps, so as not to run past a page that
+     * stops the clock. */
+    struct journal_entry *entry = &journal.entry[journal.count];
+    const int64_t now_us = d->present_us, due_us = player->done_us + entry->delay_us;
+    *until_us = time_min(now_us + US_PER_MS, now_us < entry->t_us ? entry->t_us : TIME_NEVER);
+    if (player->index < entry->line)
+        return now_us < entry->t_us + timers_recovery_us(&d->session->header.elect.timers);
+    if (player->index == entry->line && now_us < due_us) {
+        *until_us = page.by_itself ? time_min(*until_us, due_us) : due_us;
+        return true;
+    }
+
+    if (entry->kind == JOURNAL_KEY && player->index == entry->line)
+        (void)player_key(player, entry->key.data);
+    else if (entry->kind == JOURNAL_COMMAND)
+        engine_submit(&d->session->engine, &entry->command, 1);
+
+    entry->t_us = now_us;
+    *until_us = now_us;
+    journal.count++;
+    return true;
+}
+
+bool journal_end_replay(struct dashboard *d) {
+    journal.mode = RECORDING;
+    if (journal.count < journal.checkpoint.count)
+        return false;
+
+    d->selected = journal.checkpoint.selected;
+    d->speed_permille = journal.checkpoint.speed_permille;
+    d->lesson.look = journal.checkpoint.look;
+    return true;
+}
