@@ -479,14 +479,15 @@ static void give_way(const struct step_context *step, struct message message) {
         self->pre_vote_us = pre_vote_us;
 }
 
-/* The votes for a dead leader expire in the order in which its last heartbeat went round, and the
- * first pre-vote follows right behind.  If it travels any faster than that heartbeat did, it meets
- * votes that are about to expire.  They need not stop it, since the request for votes comes a round
- * later.  Safety is not affected: rule 3 has no grace period. */
 int64_t elect_pre_vote_grace_us(const struct elect_config *config, uint8_t me, enum role role,
                                 uint8_t origin, bool direct) {
     if (role != ROLE_FOLLOWER || origin >= me || direct)
         return 0;
+
+    /* The votes for a dead leader expire in the order in which its last heartbeat went round, and
+     * the first pre-vote follows right behind.  If it travels any faster than that heartbeat did,
+     * it meets votes that are about to expire.  They need not stop it, since the request for votes
+     * comes a round later.  Safety is not affected: rule 3 has no grace period. */
     return (config->nodes - 1) * config->timers.hop_us;
 }
 
