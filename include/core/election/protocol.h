@@ -23,7 +23,7 @@
     X(PRE_VOTE, "receiving a pre-vote", "A pre-vote arrives.",                                     \
       "A node that is free to vote passes on the pre-vote of a better candidate, which is one "    \
       "with an earlier name, and lets it try first. On the ring, so does a follower whose vote "   \
-      "expires within one hop for each other node. If a node's own pre-vote returns with the "     \
+      "expires within a round. If its own pre-vote returns with the "                              \
       "support of a quorum while it is a follower and free to vote, it requests votes in the "     \
       "next term. It drops every other pre-vote.",                                                 \
       "on_pre_vote")                                                                               \
