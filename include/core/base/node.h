@@ -33,7 +33,10 @@ static inline struct node_set set_all(uint8_t count) {
 }
 /* Is the node in the set?  NODE_NONE is in no set, so it may be asked for. */
 static inline bool set_has(struct node_set set, uint8_t node) {
-    return node < NODES_MAX && ((set.bits >> node) & 1u) != 0;
+    /* No branch: gcc 14 would copy the caller's code for node >= NODES_MAX, and then report the
+     * array accesses in that unreachable copy. */
+    const unsigned is_node = node < NODES_MAX;
+    return (((unsigned)set.bits >> (node % 32)) & is_node) != 0;
 }
 /* NODE_NONE for the empty set. */
 static inline uint8_t set_first(struct node_set set) {

@@ -37,7 +37,7 @@ bool answer_next(const struct answer *self, size_t *at, const char **line, size_
         return false;
     *line = self->lines.data + *at;
     /* answer_add() ends every line with a newline, so there is one to find. */
-    *length = (size_t)((char *)memchr(*line, '\n', self->lines.end - *at) - *line);
+    *length = (size_t)((const char *)memchr(*line, '\n', self->lines.end - *at) - *line);
     *at += *length + 1;
     return true;
 }
