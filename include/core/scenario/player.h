@@ -64,7 +64,7 @@ struct player {
     int index; /* of the current line */
     enum player_stage stage;
     int64_t done_us;  /* when the previous line was done */
-    int64_t start_us; /* when this line was reached */
+    int64_t start_us; /* when this line was reached; in STAGE_EFFECT, when it was submitted */
     int64_t held_us;  /* when what it waits for came true; TIME_NEVER: not yet */
     struct condition_watch watch;
     struct command submitted;

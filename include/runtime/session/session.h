@@ -105,8 +105,8 @@ enum err session_close(struct session *self);
 /* Returns when the last fault will have been observed, if nothing changes; 0 without
  * observes_last_fault.  The run continues until then, unless its scenario has an `end`. */
 int64_t session_observed_us(const struct session *self);
-/* Returns when the run will stop waiting for a single leader, if nothing
- * changes; or TIME_NEVER. */
+/* Returns when the run will stop waiting for a single leader or for a command to finish, if
+ * nothing changes; or TIME_NEVER. */
 int64_t session_give_up_us(const struct session *self);
 /* Returns until when a run whose scenario is over goes on at most, if nothing changes. */
 int64_t session_end_us(const struct session *self);

@@ -29,6 +29,9 @@ struct unfinished session_unfinished(const struct session *self);
 /* Returns since when the cluster has had no leader, or several, and no new fault.  TIME_NEVER if
  * it has one leader or has not started, and for a subject without a start-up. */
 int64_t session_unsettled_us(const struct session *self);
-/* Writes what a run that gives up now has waited for: "no leader within 120 s".  Requires that
- * session_unsettled_us() is not TIME_NEVER. */
-void session_describe_unsettled(const struct session *self, struct text *out);
+/* Returns when the run stops waiting for the nodes to finish a command of the scenario, or
+ * TIME_NEVER if it waits for none. */
+int64_t session_command_deadline_us(const struct session *self);
+/* Writes which wait has timed out: "no leader within 120 s".  Requires that session_give_up_us()
+ * has been reached. */
+void session_describe_timeout(const struct session *self, struct text *out);

@@ -372,6 +372,7 @@ static bool note_vain_wait(struct player *self, int64_t now_us, struct player_ac
     condition_explain(&current(self)->condition, &self->watch, false, self->state, now_us, &text);
 
     self->stage = STAGE_EFFECT;
+    self->start_us = now_us;
     self->pending = 1;
     self->submitted.kind = COMMAND_NOTE;
     self->awaited = SET_EMPTY;
@@ -506,6 +507,7 @@ static bool submit(struct player *self, int64_t now_us, struct player_action *ou
 
     out->kind = PLAYER_SUBMIT;
     self->stage = STAGE_EFFECT;
+    self->start_us = now_us;
     self->pending = out->command_count;
     /* The commands of one line are all of one kind.  There are several only for links, and those
      * await no node, so the first stands for all. */

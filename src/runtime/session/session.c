@@ -226,9 +226,10 @@ static bool end_needs_leader(const struct session *self) {
     return !set_is_empty(state_awake(state)) && (lacks_result || self->settles);
 }
 
-int64_t session_give_up_us(const struct session *self) {
+/* Returns when the run stops waiting for a single leader, or TIME_NEVER. */
+static int64_t leader_deadline_us(const struct session *self) {
     const int64_t since_us = session_unsettled_us(self);
-    if (since_us == TIME_NEVER || self->interactive || self->recorded || self->gives_up)
+    if (since_us == TIME_NEVER)
         return TIME_NEVER;
 
     const int64_t patience_us = self->monitor.state.patience_us;
@@ -244,6 +245,12 @@ int64_t session_give_up_us(const struct session *self) {
     return time_min(since_us + patience_us, last_us);
 }
 
+int64_t session_give_up_us(const struct session *self) {
+    if (self->interactive || self->recorded || self->gives_up)
+        return TIME_NEVER;
+    return time_min(leader_deadline_us(self), session_command_deadline_us(self));
+}
+
 int64_t session_end_us(const struct session *self) {
     const int64_t give_up_us = session_give_up_us(self);
     return give_up_us != TIME_NEVER ? give_up_us : monitor_open_us(&self->monitor, self->over_us);
@@ -253,7 +260,7 @@ int64_t session_end_us(const struct session *self) {
 static void give_up(struct session *self) {
     struct command note = { .kind = COMMAND_NOTE, .note_kind = NOTE_GAVE_UP };
     struct text text = text_in(note.note, sizeof note.note);
-    session_describe_unsettled(self, &text);
+    session_describe_timeout(self, &text);
 
     engine_submit(&self->engine, &note, 1);
     self->gives_up = true;
@@ -354,7 +361,7 @@ static int64_t play(struct session *self) {
                  (expect->count > 0 && !condition_is_endless(&expect->line->statement.condition));
     }
 
-    /* What nodes still carry out belongs to the scenario.  The patience limits it. */
+    /* What nodes still carry out belongs to the scenario. */
     if (!plays && !self->recorded)
         plays = !set_is_empty(session_unfinished(self).busy);
 

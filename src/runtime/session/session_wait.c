@@ -38,7 +38,23 @@ int64_t session_unsettled_us(const struct session *self) {
     return time_max(now.since_us, self->faulted_us);
 }
 
-void session_describe_unsettled(const struct session *self, struct text *out) {
+/* An action may take the run's whole timeout, and a graceful stop 90 s.  The margin lets these
+ * limits expire first, because their messages are more precise. */
+static int64_t command_timeout_us(const struct session *self) {
+    enum { MARGIN_S = 100 };
+    return time_plus(self->monitor.state.patience_us, MARGIN_S * US_PER_S);
+}
+
+int64_t session_command_deadline_us(const struct session *self) {
+    const struct player *player = &self->player;
+    if (player->stage == STAGE_EFFECT)
+        return time_plus(player->start_us, command_timeout_us(self));
+    if (player->index == player->count && !set_is_empty(session_unfinished(self).busy))
+        return time_plus(time_max(player->done_us, self->faulted_us), command_timeout_us(self));
+    return TIME_NEVER;
+}
+
+static void describe_unsettled(const struct session *self, struct text *out) {
     const struct node_set leaders = state_leaders(&self->monitor.state, self->now_us);
     /* It is rounded down, or the sentence would claim more than was seen. */
     const int64_t waited_us = self->now_us - session_unsettled_us(self);
@@ -136,6 +152,17 @@ static bool describe(const struct session *self, struct session_wait *out, struc
     text_add(what, "the end of the time that --time gives");
     out->until_us = self->for_us;
     return true;
+}
+
+void session_describe_timeout(const struct session *self, struct text *out) {
+    if (self->now_us < session_command_deadline_us(self)) {
+        describe_unsettled(self, out);
+        return;
+    }
+
+    struct session_wait unused;
+    text_addf(out, "timed out after %s waiting for ", short_seconds(command_timeout_us(self)).data);
+    (void)describe(self, &unused, out);
 }
 
 bool session_wait(const struct session *self, struct session_wait *out) {

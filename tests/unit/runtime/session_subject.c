@@ -3,10 +3,13 @@
 
 #include "cli/subject_left_out.h"
 #include "core/base/error.h"
+#include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "core/judge/verdict.h"
 #include "core/scenario/setting.h"
+#include "core/scenario/subject_scenario.h"
 #include "core/scenario/subject_settings.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
@@ -46,12 +49,35 @@ static const struct setting_info toy_rows[] = {
     { .word = NULL },
 };
 static const struct subject_settings toy_settings = { .rows = toy_rows };
-static const struct subject_session toy_session = { .complete = complete, .simulate = simulate };
+
+/* The nodes that never finish their last command. */
+static struct node_set stuck;
+
+static void find_unfinished(const struct state *state, struct unfinished *out) {
+    out->busy = stuck;
+    out->busy_until = "the end of the nap";
+}
+
+/* `poke` needs an answer, which only B gives. */
+static struct node_set answering(const struct command *command, const struct state *state) {
+    return command->kind == COMMAND_OWN ? command->who : SET_EMPTY;
+}
+
+static bool is_answer(const struct command *command, const struct event *event) {
+    return event->node == 1;
+}
+
+static const struct subject_scenario toy_scenario = { .answering = answering,
+                                                      .is_answer = is_answer };
+static const struct subject_session toy_session = { .complete = complete,
+                                                    .simulate = simulate,
+                                                    .find_unfinished = find_unfinished };
 static const struct command_info toy_commands[] = { { "poke", .shape = SHAPE_WHO }, { 0 } };
 static const struct subject_trace toy_trace = { .commands = toy_commands };
 static const struct subject toy = {
     .trace = &toy_trace,
     .name = "toy",
+    .scenario = &toy_scenario,
     .session = &toy_session,
     .settings = &toy_settings,
     .has_known_rules = true,
@@ -94,6 +120,35 @@ TEST(a_subject_is_chosen_by_its_name_and_starts_on_the_engines_that_it_has) {
     header.engine = ENGINE_THREADS;
     assert_int_equal(session_open(session, &options), ERR_USAGE);
     free(session);
+}
+
+/* Simulates the scenario for at most an hour, and writes its exit code and the reason. */
+static void run_to_end(const char *lines, struct text *out) {
+    static struct session session;
+    struct event event;
+    if (!set_up("engine=sim,nodes=2,program=toy", lines))
+        fail_msg("%s", diagnostics.first.text);
+    struct scenario *scenario = setup_load_written(lines, &diagnostics);
+    const struct session_options options = { .header = &header, .scenario = scenario };
+
+    assert_int_equal(session_open(&session, &options), ERR_NONE);
+    while (session_next(&session, ENGINE_BLOCK, &event) == ENGINE_EVENT)
+        assert_true(session.now_us < 3600 * US_PER_S);
+
+    const struct verdict verdict = verdict_of(&session.monitor, session.now_us, 0);
+    text_addf(out, "%d (%s)", verdict.exit, verdict_reason(&verdict, "").data);
+    assert_int_equal(session_close(&session), ERR_NONE);
+    free(scenario);
+}
+
+TEST(a_command_that_never_finishes_makes_the_run_inconclusive) {
+    STORY(run_to_end,
+          "1s poke B => 0 ([...])\n"
+          "1s poke A => 3 (timed out after [...] waiting for `poke A` to take effect)\n");
+    stuck = set_of(1);
+    STORY(run_to_end,
+          "1s poke B => 3 (timed out after [...] waiting for the end of the nap on B)\n");
+    stuck = SET_EMPTY;
 }
 
 TEST(its_setting_is_refused_as_an_option_of_others_and_ignored_in_their_files) {
