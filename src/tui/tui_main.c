@@ -183,8 +183,10 @@ static int show_session(const char *warning, struct cast *cast) {
 
     code = loop_run(&dashboard, options->at_us, warning, cast->file != NULL ? cast : NULL);
     session_count_unreached(&session);
-    /* A script without a terminal prints only the screens that it asks for. */
-    if (!options->no_terminal && has_verdict())
+    /* A script without a terminal prints only the screens that it asks for.  After an error of
+     * the terminal or the script, a PASS would contradict the exit code. */
+    const bool has_error = code != EXIT_HOLDS && code <= EXIT_SIGNAL_BASE;
+    if (!options->no_terminal && !has_error && has_verdict())
         final_verdict_note(&dashboard);
 
     loop_close(&dashboard);
