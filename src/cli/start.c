@@ -17,7 +17,6 @@
 #include "core/base/text.h"
 #include "runtime/io/interrupt.h"
 #include "runtime/io/version.h"
-#include "runtime/program/launcher.h"
 #include "runtime/session/programs.h"
 #include "runtime/session/setup.h"
 #include "tui/tui_main.h"
@@ -67,7 +66,7 @@ int start_command(int argc, char **argv) {
 
     const int code = subcommand_run(&options);
     /* The launcher starts the programs of all runs, and is closed only here. */
-    launcher_close(&programs_launcher);
+    programs_close();
     /* After a signal that a command has noted, exit with 128 + its number, as shells do. */
     return signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code;
 }

@@ -33,7 +33,7 @@ static inline struct launcher *the_launcher(void) {
 
 static inline void close_launcher(void) {
     if (launcher_is_open)
-        launcher_close(&launcher);
+        assert_true(launcher_close(&launcher));
     launcher_is_open = false;
 }
 

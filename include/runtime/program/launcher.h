@@ -35,7 +35,8 @@ struct launcher {
 /* Makes the launcher's folder in `place`, and starts the guard.  *self is zeroed, and `place` is an
  * absolute path.  Errors: ERR_NO_FD, ERR_NO_THREAD (no process), ERR_WRITE (no folder). */
 enum err launcher_open(struct launcher *self, const char *place, struct err_info *info);
-/* Returns when all that was started is gone.  No-op if it is not open. */
-void launcher_close(struct launcher *self);
+/* Kills all started processes and removes the folder.  Returns false if the wait for that timed out
+ * (PROCESS_EXIT_TIMEOUT_S); the guard then continues in the background.  No-op if not open. */
+bool launcher_close(struct launcher *self);
 /* In a forked process: leaves the folder and the guard to the parent, so that it is not open. */
 void launcher_disown(struct launcher *self);

@@ -54,7 +54,15 @@ void process_reap(struct process *self);
 /* Closes its stdin and stdout. */
 void process_hang_up(struct process *self);
 
-/* Kills its whole group, and waits until the process has ended. */
+/* The longest wait for a killed process to end.  Even SIGKILL cannot end a process that is blocked
+ * in the kernel, for example on a dead NFS mount. */
+enum { PROCESS_EXIT_TIMEOUT_S = 30 };
+
+/* Calls waitpid() with a timeout; `pid` and `status` mean the same.  Returns the pid of the reaped
+ * child, 0 on timeout, or -1 if there is no such child. */
+pid_t process_wait(pid_t pid, int *status, int64_t timeout_ns);
+
+/* Kills its whole group, and waits up to PROCESS_EXIT_TIMEOUT_S for the process to end. */
 void process_kill(struct process *self);
 
 /* Closes its stdin, and kills it if it is still there after timeout_ns. */

@@ -14,6 +14,8 @@ extern struct launcher programs_launcher;
 
 /* Opens the launcher, unless it is open.  Errors as launcher_open().  Any thread may call it. */
 enum err programs_open(struct err_info *info);
+/* Closes the launcher, and warns on stderr if its cleanup times out. */
+void programs_close(void);
 
 /* Opens the launcher, and writes the shell command that starts a node into `command`, which holds
  * PROGRAM_COMMAND_BYTES.  Returns ERR_USAGE if the program cannot or may not be run, or an error of

@@ -24,6 +24,7 @@
 #include "core/base/time.h"
 #include "runtime/io/output.h"
 #include "runtime/program/launcher.h"
+#include "runtime/program/process.h"
 #include "runtime/session/programs.h"
 #include "runtime/threads/core_meter.h"
 #include "runtime/threads/sys.h"
@@ -97,7 +98,7 @@ static _Noreturn void work(const struct worker *self, struct job *job, pid_t par
 
     play(job);
 
-    launcher_close(&programs_launcher);
+    programs_close();
     own_page->guard = 0;
     _exit(EXIT_HOLDS);
 }
@@ -172,15 +173,25 @@ static void close_files(struct worker *self) {
     }
 }
 
+/* Reaps the child `pid` (0: none) if it has ended.  Returns true while it runs, but for at most
+ * PROCESS_EXIT_TIMEOUT_S after the worker was killed or ended. */
+static bool must_wait_for(const struct worker *self, pid_t pid, int *status) {
+    if (pid == 0 || waitpid(pid, status, WNOHANG) != 0)
+        return false;
+    return self->kill_us == 0 || clock_now_us() < self->kill_us + PROCESS_EXIT_TIMEOUT_S * US_PER_S;
+}
+
 bool worker_has_ended(struct worker *self) {
     if (self->process != 0 && self->kill_us != 0 && clock_now_us() >= self->kill_us)
         (void)kill(self->process, SIGKILL);
-    if (self->process != 0 && waitpid(self->process, &self->status, WNOHANG) == 0)
+    if (must_wait_for(self, self->process, &self->status))
         return false;
 
     /* The guard of a worker that has died is now our child, and cleans up. */
     self->process = 0;
-    if (self->page->guard != 0 && waitpid(self->page->guard, NULL, WNOHANG) == 0)
+    if (self->kill_us == 0)
+        self->kill_us = clock_now_us();
+    if (must_wait_for(self, self->page->guard, NULL))
         return false;
 
     self->page->guard = 0;

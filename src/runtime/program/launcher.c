@@ -81,34 +81,18 @@ enum err launcher_open(struct launcher *self, const char *place, struct err_info
     return ERR_NONE;
 }
 
-void launcher_close(struct launcher *self) {
-    if (self->folder[0] == '\0')
-        return;
-
-    /* Orphans become our children.  If the guard is the only one, it need not search /proc. */
-    char children[32] = "";
-    if (self->begun_ticks > 0)
-        (void)sys_read_file(text_temp("/proc/self/task/%d/children", getpid()), children,
-                            sizeof children);
-
-    /* The file has each child's pid and a blank.  The line "." spares the guard its search. */
-    if (text_equal(children, text_temp("%d ", self->guard)))
-        (void)!write(self->guard_in, ".\n", 2);
-
-    close(self->guard_in);
-    while (waitpid(self->guard, NULL, 0) < 0 && errno == EINTR)
-        continue;
-    self->folder[0] = '\0';
-
-    /* The guard misses a process that has left its group and cleared its environment.  That is our
-     * child by now; we did not start children that are older than the guard. */
+/* Kills the processes that the guard misses, because they left their group and cleared their
+ * environment.  They are our children by now; we did not start children that are older than the
+ * guard.  Returns false on timeout. */
+static bool kill_orphans(const struct launcher *self) {
+    const int64_t until_ns = sys_real_ns() + PROCESS_EXIT_TIMEOUT_S * NS_PER_S;
     siginfo_t child;
     bool any = self->begun_ticks > 0 && waitid(P_ALL, 0, &child, WEXITED | WNOWAIT | WNOHANG) == 0;
 
-    while (any) {
+    while (any && sys_real_ns() < until_ns) {
         DIR *proc = opendir("/proc");
         if (proc == NULL)
-            break;
+            return true;
 
         struct process_seen seen;
         any = false;
@@ -126,6 +110,28 @@ void launcher_close(struct launcher *self) {
         if (any)
             (void)sys_poll(NULL, 0, NS_PER_MS);
     }
+
+    return !any;
+}
+
+bool launcher_close(struct launcher *self) {
+    if (self->folder[0] == '\0')
+        return true;
+
+    /* Orphans become our children.  If the guard is the only one, it need not search /proc. */
+    char children[32] = "";
+    if (self->begun_ticks > 0)
+        (void)sys_read_file(text_temp("/proc/self/task/%d/children", getpid()), children,
+                            sizeof children);
+
+    /* The file has each child's pid and a blank.  The line "." spares the guard its search. */
+    if (text_equal(children, text_temp("%d ", self->guard)))
+        (void)!write(self->guard_in, ".\n", 2);
+
+    close(self->guard_in);
+    const pid_t reaped = process_wait(self->guard, NULL, PROCESS_EXIT_TIMEOUT_S * NS_PER_S);
+    self->folder[0] = '\0';
+    return kill_orphans(self) && reaped != 0;
 }
 
 void launcher_disown(struct launcher *self) {

@@ -327,11 +327,24 @@ void process_hang_up(struct process *self) {
     sys_close(&self->out);
 }
 
+pid_t process_wait(pid_t pid, int *status, int64_t timeout_ns) {
+    const int64_t start_ns = sys_real_ns();
+    for (;;) {
+        const int64_t waited_ns = sys_real_ns() - start_ns;
+        const pid_t reaped = waitpid(pid, status, WNOHANG);
+        if (reaped != 0 || waited_ns >= timeout_ns)
+            return reaped;
+
+        /* Most killed processes end within a millisecond, so poll often at first. */
+        (void)sys_poll(NULL, 0, time_min(waited_ns / 8, 20 * NS_PER_MS) + NS_PER_MS / 20);
+    }
+}
+
 /* Kills the whole group, waits for its first process, and keeps that one's exit status. */
 static void kill_group(struct process *self) {
     (void)kill(-self->pid, SIGKILL); /* before the wait, while the number is still ours */
-    while (waitpid(self->pid, &self->status, 0) < 0 && errno == EINTR)
-        continue;
+    if (process_wait(self->pid, &self->status, PROCESS_EXIT_TIMEOUT_S * NS_PER_S) == 0)
+        self->status = SIGKILL; /* as if it had died; launcher_close() reaps or reports it */
     notify_guard(self, '-');
     self->pid = 0;
 }

@@ -22,7 +22,9 @@
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/output.h"
+#include "runtime/io/print.h"
 #include "runtime/program/launcher.h"
+#include "runtime/program/process.h"
 #include "runtime/session/catalog.h"
 
 struct launcher programs_launcher;
@@ -236,6 +238,14 @@ enum err programs_open(struct err_info *info) {
 
     ENSURE(pthread_mutex_unlock(&lock) == 0);
     return err;
+}
+
+void programs_close(void) {
+    if (!launcher_close(&programs_launcher))
+        print(stderr,
+              "ringleader: warning: cleanup timed out after %d s; processes or files of the nodes "
+              "may remain\n",
+              PROCESS_EXIT_TIMEOUT_S);
 }
 
 enum err programs_unpack(const struct builtin *file, const char *ending, struct text *path,

@@ -92,6 +92,15 @@ TEST(nothing_outlives_a_launcher_that_closes) {
     close(fds[0]);
 }
 
+TEST(closing_a_launcher_times_out_if_the_cleanup_hangs) {
+    const pid_t guard = the_launcher()->guard;
+    assert_int_equal(kill(guard, SIGSTOP), 0);
+    assert_false(launcher_close(&launcher));
+
+    assert_int_equal(kill(guard, SIGCONT), 0);
+    assert_int_equal(process_wait(guard, NULL, TIMEOUT_MS * NS_PER_MS), guard);
+}
+
 TEST(neither_a_process_nor_a_folder_outlives_a_launcher_that_is_killed) {
     int fds[2], report[2];
     char folder[sizeof launcher.folder] = "";

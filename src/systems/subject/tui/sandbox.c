@@ -1,9 +1,7 @@
 /* The glyphs of events, the menu of faults, their undoing, and `:exec`. */
 #include "systems/subject/tui/sandbox.h"
 
-#include <errno.h>
 #include <stdlib.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "core/base/error.h"
@@ -15,6 +13,7 @@
 #include "core/trace/state.h"
 #include "runtime/program/process.h"
 #include "runtime/session/programs.h"
+#include "runtime/threads/sys.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/commands.h"
@@ -101,7 +100,7 @@ static void close_exec(void *job) {
     process_close(process);
 
     /* The shell is our orphan now.  Its node cannot end before it is waited for. */
-    while (group != 0 && (waitpid(-group, NULL, 0) > 0 || errno == EINTR))
+    while (group != 0 && process_wait(-group, NULL, PROCESS_EXIT_TIMEOUT_S * NS_PER_S) > 0)
         continue;
     free(process);
 }
