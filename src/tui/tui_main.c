@@ -277,6 +277,11 @@ int tui_main(const struct tui_options *options) {
     if (!no_terminal && (!in || !out))
         return refuse_without_terminal(options, !in ? "stdin" : "stdout");
 
+    /* Curses would allocate a screen of whatever size these claim.  Changing the environment is
+     * only safe before the nodes' threads start. */
+    (void)unsetenv("LINES");
+    (void)unsetenv("COLUMNS");
+
     /* The program that a trace names is not trusted. */
     if (options->recorded)
         programs_instead(options->settings.programs.command);

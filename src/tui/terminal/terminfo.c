@@ -82,6 +82,13 @@ static bool record_sequences(struct terminfo_sequences *sequences) {
     return true;
 }
 
+/* Returns whether the terminfo database describes this terminal, usable or not. */
+static bool has_entry(const char *name) {
+    int status = 0;
+    (void)setupterm(name, fileno(output_queue_file()), &status);
+    return status == 1;
+}
+
 enum err terminfo_open(struct terminfo_sequences *sequences, struct err_info *info) {
     const char *name = getenv("TERM");
     if (name == NULL || name[0] == '\0') {
@@ -90,13 +97,14 @@ enum err terminfo_open(struct terminfo_sequences *sequences, struct err_info *in
             "TERM is not set, so there is no way to know the terminal" OTHER_TERM_ADVICE);
     }
 
-    use_env(FALSE);   /* $LINES and $COLUMNS may say anything */
-    use_tioctl(TRUE); /* or curses refuses an entry without a size, such as `linux` */
+    /* Do not call use_env(FALSE): ncurses 6.5 then rejects entries without a size, such as `linux`,
+     * because the output queue is not a terminal.  tui_main() unsets $LINES and $COLUMNS instead.
+     */
     screen = newterm(NULL, output_queue_file(), stdin);
     if (screen == NULL) {
-        return err_describe(info, ERR_NO_TERMINAL,
-                            "TERM=%.60s is not known here (no terminfo entry)" OTHER_TERM_ADVICE,
-                            name);
+        return err_describe(info, ERR_NO_TERMINAL, "TERM=%.60s %s" OTHER_TERM_ADVICE, name,
+                            has_entry(name) ? "is known, but curses cannot start on it"
+                                            : "is not known here (no terminfo entry)");
     }
 
     if (cursor_address == NULL || !record_sequences(sequences)) {
