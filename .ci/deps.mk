@@ -1,7 +1,7 @@
 # What is missing on this machine.  The Makefile includes this, and has its own rules only if
 # MISSING is empty.  .ci/deps does the installing.
 
-BUILDING := $(filter-out deb web web-page deps help clean format format-check uninstall,$(or $(MAKECMDGOALS),all))
+BUILDING := $(filter-out deb debian web web-page deps help clean format format-check uninstall,$(or $(MAKECMDGOALS),all))
 TESTING := $(filter-out all dashboard run install bench pictures,$(BUILDING))
 NEEDS_FULL := $(filter-out $(SHORT_GOALS),$(BUILDING))
 DEPS_LEVEL := $(if $(TESTING),test,$(if $(filter install,$(BUILDING)),install,$(if $(NEEDS_FULL),build,dashboard)))

@@ -73,17 +73,18 @@ $(FUZZERS): TEST_LDFLAGS = -fsanitize=fuzzer
 $(FUZZERS): HELPERS_LEFT_OUT = $(BUILD)/tests/stress/fuzz/lib_replay.o
 endif
 
-.PHONY: test deep pages lint chaos prove golden fuzz
+.PHONY: test-programs test deep pages lint chaos prove golden fuzz
 AGAIN = +@$(MAKE) --no-print-directory test
+test-programs: all $(call programs,$(TESTS))
 # With exec, for make passes a signal on to no one but its own child.
-test: all $(call programs,$(TESTS)) $(if $(filter web,$(KINDS)),web browser) ## the tests; KINDS='unit tty', ONLY=part-of-path, ALL=1
+test: test-programs $(if $(filter web,$(KINDS)),web browser) ## the tests; KINDS='unit tty', ONLY=part-of-path, ALL=1
 	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' exec tests/run $(TESTS)
 deep: ## the tests that say `slow:`, and with ALL=1 those that say `deep:`
 	$(AGAIN) DEEP=1 SAYING='slow|deep'
 pages: ## the examples and links of the README and the manual
 	$(AGAIN) KINDS=pages
 lint: ## the rules for the sources
-	@! command -v micromamba > /dev/null || .ci/linters
+	@! command -v micromamba > /dev/null || .ci/conda linters
 	$(AGAIN) KINDS=lint
 chaos: ## the scenarios and the tests that say `threads:`, under ThreadSanitizer
 	$(AGAIN) SAN=tsan SAYING=threads ONLY=.ring
@@ -102,7 +103,9 @@ $(FUZZERS:%=%.search): %.search: %
 	    $<.found tests/stress/fuzz/corpus/$(notdir $<) > $<.log 2>&1 || { tail -n 40 $<.log; exit 1; }
 
 # ---- tools for people, each in its own folder -----------------------------------
-.PHONY: soak bench pictures mutate systems claims outages
+.PHONY: soak bench pictures mutate systems claims outages debian
+debian: ## as root: `make run` and `make test` on a bare Debian 12, 13 and sid; ARGS=trixie
+	@tests/tools/debian/run $(ARGS)
 outages: all ## holds `explain` against random faults on real systems; ARGS='--systems etcd redis'
 	@RINGLEADER='$(PROGRAM)' tests/oracles/logs/truth.py --record build/outages $(ARGS)
 claims: all ## no false sentence in thousands of random runs; ARGS='--only story built-in:7'

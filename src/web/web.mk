@@ -12,7 +12,7 @@ WEB_OBJECTS := $(filter-out $(addprefix %/,$(WEB_REPLACED)),$(SHORT_OBJECTS:$(BU
     $(patsubst src/%.c,$(WEB)/%.o,$(wildcard src/web/*.c))
 WEB_TARGET := --target=wasm32-wasi -Oz
 WEB_CFLAGS := $(WEB_TARGET) $(STD_CFLAGS) $(WARN) -D_GNU_SOURCE -D_WASI_EMULATED_GETPID $(HEADERS) \
-    -isystem src/web/libc -include missing.h
+    -isystem src/web/libc -include missing.h $(REQUIRED_CFLAGS)
 web_compile = $(WEB_CC) $(WEB_CFLAGS) $(if $(filter-out 0,$(WERROR)),-Werror) -MD -MP -c -o $@ $<
 
 .PHONY: web web-page browser

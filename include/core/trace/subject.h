@@ -83,7 +83,8 @@ const struct subject *subject_by_name(const char *name);
 /* Some structs have a member `own` with room for data whose type only the subject knows.  It begins
  * as zeroes and is copied with its struct, so it must not own memory. */
 #define OWN_ROOM(bytes) _Alignas(int64_t) unsigned char own[bytes]
-/* That room in *holder as a pointer to `type`, which is const if *holder is. */
+/* That room in *holder as a pointer to `type`, which is const if *holder is.  Requires
+ * -fno-strict-aliasing (src/DECISIONS.md). */
 #define OWN_DATA(type, holder) ((__typeof__(OWN_POINTER(type, (holder)->own)))(holder)->own)
 #define OWN_POINTER(type, bytes)                                                                   \
     _Generic(&(bytes)[0], const unsigned char * : (const type *)0, default : (type *)0)
