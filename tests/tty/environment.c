@@ -11,11 +11,13 @@ static struct pty pty;
 static const char *const plain[] = { NULL };
 
 static void refused(const struct pty_setting *setting, const char *what, const char *advice) {
-    pty_start(&pty, setting, plain);
+    static const char *const scripted[] = { "leader-dies", NULL };
+    pty_start(&pty, setting, scripted);
     const int status = pty_end(&pty);
     ok(status != -1 && WIFEXITED(status) && WEXITSTATUS(status) == 4, "%s: exit 4 (%#x)", what,
        (unsigned)status);
     ok(setting->stdout_null || pty_has(&pty, 0, advice), "%s: says `%s`", what, advice);
+    ok(!pty_has(&pty, 0, "PASS") && !pty_has(&pty, 0, "OPEN"), "%s: prints no verdict", what);
     ok(pty_modes_restored(&pty) && !pty_has(&pty, 0, "\033[?1049h"),
        "%s: the terminal was not touched", what);
     pty_close(&pty);
