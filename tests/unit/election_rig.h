@@ -392,7 +392,7 @@ static inline void step(const char *line, struct text *out) {
                       node_name(hop->to), ms_of(hop->deadline_us).data);
         }
     } else if (take(&line, "without")) {
-        assert_in_range(rule_by_name(line), 0, RULE_COUNT - 1);
+        assert_uint_in_range(rule_by_name(line), 0, RULE_COUNT - 1);
         node = before;
         config.broken = rule_break(config.broken, rule_by_name(line));
         tried_without.bits |= config.broken.bits;

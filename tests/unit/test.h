@@ -28,6 +28,11 @@
 /* After the headers that it needs. */
 #include <cmocka.h>
 
+/* cmocka 1 has only the name that cmocka 2 deprecates. */
+#ifndef assert_uint_in_range
+#define assert_uint_in_range assert_in_range
+#endif
+
 enum { TESTS_MAX = 100, STORY_LINE_BYTES = 4000 };
 
 static struct CMUnitTest all_tests[TESTS_MAX];

@@ -50,7 +50,7 @@ TEST(restarts_leak_no_thread_no_descriptor_and_no_memory) {
     }
     assert_no_leak(running);
     if (kb >= 0)
-        assert_in_range(resident_kb(), 1, kb + GROWTH_KB_MAX);
+        assert_uint_in_range(resident_kb(), 1, kb + GROWTH_KB_MAX);
     RUN_UNTIL(all_agree());
     finish();
     assert_int_equal(TOTAL(EVENT_STOP), CYCLES);

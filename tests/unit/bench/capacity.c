@@ -112,7 +112,7 @@ TEST(disturbed_runs_lower_the_number) {
     STORY(fill, "load 0.06 => 24\n");
     for (int i = 0; i < 100; i++)
         capacity_note_end(&capacity, true);
-    assert_in_range(capacity_width(&capacity), 5, 17);
+    assert_uint_in_range(capacity_width(&capacity), 5, 17);
 }
 
 TEST(until_a_cluster_has_started_its_first_seconds_stand_for_its_cost) {

@@ -165,7 +165,7 @@ TEST(a_livelock_comes_back_to_where_it_was) {
     run((struct setup)RING(3, MAJORITY, "1 partition", .liveness = true,
                            .broken = { "higher-term" }),
         &result);
-    assert_in_range(path->loop, 0, path->length - 1);
+    assert_uint_in_range(path->loop, 0, path->length - 1);
 
     explore_start(&ring, &path->config, path->start, &log);
     for (int i = 0; i < path->length; i++) {

@@ -88,7 +88,7 @@ TEST(a_limit_ends_the_search_and_is_named) {
     limits.states_max = 1000;
     search_close(search_run(&grid, &limits, &stats));
     assert_int_equal(stats.limit, LIMIT_STATES);
-    assert_in_range(stats.states, 1000, 1001);
+    assert_uint_in_range(stats.states, 1000, 1001);
 
     limits = limits_for(2);
     limits.memory_max = 8 << 20;

@@ -300,5 +300,5 @@ TEST(a_few_needed_items_among_many_take_far_fewer_runs_than_there_are_items) {
 
     assert_true(shrinker_is_done(&shrinker));
     assert_memory_equal(&shrinker.best, &needed, sizeof needed);
-    assert_in_range(runs, 1, 30);
+    assert_uint_in_range(runs, 1, 30);
 }

@@ -77,7 +77,7 @@ static void check_command(const struct command *command) {
         fail_msg("%s", written.data);
     command_print(&read, &again);
     assert_string_equal(written.data, again.data);
-    assert_in_range(command->drift_ppm + rho, 0, 2 * rho);
+    assert_uint_in_range(command->drift_ppm + rho, 0, 2 * rho);
 }
 
 /* They are valid, in the order of time, and hide no live node from the quorum `none`.  Returns a
@@ -88,7 +88,8 @@ static uint32_t check_commands(const struct fault_plan *done) {
 
     for (const struct fault *fault = done->fault; fault < done->fault + done->count; fault++) {
         const struct command *command = &fault->command;
-        assert_in_range(fault->at_us, fault > done->fault ? fault[-1].at_us : 0, done->calm_us);
+        assert_uint_in_range(fault->at_us, fault > done->fault ? fault[-1].at_us : 0,
+                             done->calm_us);
         check_command(command);
         kinds |= 1u << command->kind;
         if (done->config.policy != QUORUM_NONE)
@@ -179,7 +180,7 @@ static void survives(enum quorum_policy policy) {
     }
 
     if (policy != QUORUM_NONE) {
-        assert_in_range(half_connected, seeds / 8, seeds / 2);
+        assert_uint_in_range(half_connected, seeds / 8, seeds / 2);
         FOR_EACH (word, "kill", "pause", "partition", "isolate", "cut", "delay", "loss",
                   "duplicate", "reorder", "drift", "resign")
             assert_true(kinds >> (command_by_word(word) - command_info) & 1);
@@ -297,11 +298,11 @@ TEST(a_shortened_plan_fails_in_the_same_way_and_keeps_the_cure_that_it_needs) {
 
         const enum property property = trial.violation.property;
         const int faults = plan_count_faults(&trial.done);
-        assert_in_range(trial_shrink(&trial, &plan, &spec, 300), 1, 400);
+        assert_uint_in_range(trial_shrink(&trial, &plan, &spec, 300), 1, 400);
         plan_adopt(&plan, &trial.done);
 
         const int cures_before = cures();
-        assert_in_range(trial_shrink(&trial, &plan, &spec, 300), 1, 400);
+        assert_uint_in_range(trial_shrink(&trial, &plan, &spec, 300), 1, 400);
         assert_true(plan_count_faults(&plan) <= faults / 2);
         assert_false(holds(NULL));
         assert_int_equal(trial.violation.property, property);

@@ -66,7 +66,7 @@ TEST(days_and_dates_agree_for_a_thousand_years) {
     for (int64_t days = -180000; days < 185250; days++) {
         const struct date date = calendar_date(days * US_PER_DAY + US_PER_DAY - 1);
         assert_int_equal(calendar_days(date), days);
-        assert_in_range(date.day, 1, 31);
+        assert_uint_in_range(date.day, 1, 31);
     }
     assert_int_equal(calendar_date(TIME_PAST).year, 1);
 }

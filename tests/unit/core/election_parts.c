@@ -233,7 +233,7 @@ TEST(a_quorum_is_connected_when_all_in_it_reach_each_other) {
         assert_int_equal(quorum_is_connected(policy, nodes, members, awake, blocked), expected);
         found += expected;
     }
-    assert_in_range(found, RINGS / 5, RINGS * 4 / 5);
+    assert_uint_in_range(found, RINGS / 5, RINGS * 4 / 5);
 }
 
 /* ---- timers ---- */

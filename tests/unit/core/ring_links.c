@@ -97,7 +97,7 @@ TEST(a_reordered_message_waits_longer_but_holds_no_other_back) {
     STORY(step, "reorder 100");
     for (int i = 0; i < 50; i++) {
         assert_true(send(A, B) == 1 && sent[0].reordered);
-        assert_in_range(sent[0].due_us, MS(1) + 1, MS(5));
+        assert_uint_in_range(sent[0].due_us, MS(1) + 1, MS(5));
     }
     STORY(step, "reorder 0\nsend A B => due at 1");
 }
@@ -113,8 +113,8 @@ static int copies_of_a_thousand(const char *fault) {
 
 TEST(loss_and_duplication_follow_their_percentage) {
     assert_int_equal(copies_of_a_thousand("loss 100"), 0);
-    assert_in_range(copies_of_a_thousand("loss 30"), 650, 750);
-    assert_in_range(copies_of_a_thousand("duplicate 10 A > B"), 1060, 1140);
+    assert_uint_in_range(copies_of_a_thousand("loss 30"), 650, 750);
+    assert_uint_in_range(copies_of_a_thousand("duplicate 10 A > B"), 1060, 1140);
 }
 
 /* ---- clocks ---- */

@@ -95,7 +95,7 @@ static struct drawn draw_many(struct draw_menu menu) {
     struct drawn drawn = { 0 };
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
         const struct schedule schedule = schedule_draw(&menu, seed);
-        assert_in_range(schedule.count, 1, SCHEDULE_CAPACITY);
+        assert_uint_in_range(schedule.count, 1, SCHEDULE_CAPACITY);
         for (int i = 0; i < schedule.count; i++)
             take_fault(&drawn, &menu, &schedule.fault[i]);
     }

@@ -27,7 +27,7 @@ static struct event_sink sink = { tell_arrival };
 
 /* ---- nodes that do nothing ---- */
 
-static bool start(struct ring *ring, uint8_t node, struct event *event) {
+static bool on_start(struct ring *ring, uint8_t node, struct event *event) {
     return true;
 }
 
@@ -35,13 +35,13 @@ static int64_t never(const struct ring *ring, uint8_t node) {
     return TIME_NEVER;
 }
 
-static void stop(struct ring *ring, uint8_t node) {}
+static void on_stop(struct ring *ring, uint8_t node) {}
 static void ignore_frame(struct ring *ring, uint8_t node, const struct frame *frame) {}
 static void ignore_command(struct ring *ring, uint8_t node, const struct command *command) {}
 
 static void silent_nodes(void) {
-    static const struct node_kind silent = { .start = start,
-                                             .stop = stop,
+    static const struct node_kind silent = { .start = on_start,
+                                             .stop = on_stop,
                                              .take = ignore_frame,
                                              .next_local_us = never,
                                              .command = ignore_command,

@@ -256,7 +256,7 @@ TEST(a_list_without_events_changes_at_the_time_when_that_was_due) {
     command("kill D E");
     const int64_t due_us = active_next_us(&sim.ring.active);
     EXPECT_TEXT(letters(sim.ring.active.members).data, "ABCE");
-    assert_in_range(due_us, MS(61), MS(1000));
+    assert_uint_in_range(due_us, MS(61), MS(1000));
     sim.ring.now_us = due_us + MS(5);
     ring_time(&sim.ring, A);
     EXPECT_TEXT(letters(sim.ring.active.members).data, "ABC");

@@ -163,8 +163,8 @@ static void check_story(const struct story *whole) {
         struct text brief = text_local(200), full = text_local(200);
         story_step_describe(step, STORY_BRIEF, &brief);
         story_step_describe(step, STORY_SHORT, &full);
-        assert_in_range(text_columns(brief.data), 1, 18);
-        assert_in_range(text_columns(full.data), 1, 35);
+        assert_uint_in_range(text_columns(brief.data), 1, 18);
+        assert_uint_in_range(text_columns(full.data), 1, 35);
         assert_int_equal(text_columns(story_info_of(step)->glyph), 1);
         assert_true(step->first <= step->last && step->last <= seen.events);
         assert_true(step->t_us >= (i > 0 ? step[-1].t_us : whole->began_us));
@@ -216,6 +216,6 @@ TEST(random_incidents_are_short_and_in_order_and_end_with_the_leader) {
             last--; /* a node that woke up late */
         assert_int_equal(incident.step[last].node, state_leader(&seen, result.end_us));
     }
-    assert_true(without_cause > 0);               /* lost messages, long after the command */
-    assert_in_range(long_ones, 0, incidents / 4); /* several faults in one */
+    assert_true(without_cause > 0);                    /* lost messages, long after the command */
+    assert_uint_in_range(long_ones, 0, incidents / 4); /* several faults in one */
 }

@@ -228,7 +228,7 @@ TEST(of_too_many_messages_the_oldest_are_forgotten) {
     for (int i = 0; i < STATE_FLIGHTS_MAX + 10; i++)
         put_line("A sends to B");
     const int count = ring.flight_count;
-    assert_in_range(count, STATE_FLIGHTS_MAX * 3 / 4, STATE_FLIGHTS_MAX);
+    assert_uint_in_range(count, STATE_FLIGHTS_MAX * 3 / 4, STATE_FLIGHTS_MAX);
     put_line("B gets #1 from A");
     assert_int_equal(ring.flight_count, count);
 }

@@ -266,7 +266,7 @@ TEST(an_archive_is_recognised_by_its_bytes_and_read_as_far_as_it_goes) {
                                    "$ head -c -2000 %s > cut\n"
                                    "cut => [...] lines, 1 damaged, [...]\n",
                                    packer, packer));
-        assert_in_range(reader->facts.lines, 2000, 5999);
+        assert_uint_in_range(reader->facts.lines, 2000, 5999);
     }
 }
 

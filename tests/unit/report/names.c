@@ -41,7 +41,7 @@ static void assert_apart_at_any_width(void) {
     for (int cols = NAME_COLS_MIN; cols <= NAME_BYTES; cols++) {
         struct names names;
         names_fit(&names, &whole, cols);
-        assert_in_range(names_cols(&names), 1, cols);
+        assert_uint_in_range(names_cols(&names), 1, cols);
         for (int one = 0; one < names.count; one++) {
             assert_null(strchr(names.of[one], '\033'));
             for (int other = 0; other < one; other++) {

@@ -16,7 +16,7 @@ TEST(a_full_lane_joins_its_short_stretches_and_keeps_the_long_one) {
                      (struct lane_stretch){ US_PER_S + i, i % 2 ? LANE_LEADER : LANE_FOLLOWER, 0 });
 
     const struct lane_stretch *stretch = timeline_stretches(&timeline, 0, &count);
-    assert_in_range(count, 3, TIMELINE_STRETCHES_MAX);
+    assert_uint_in_range(count, 3, TIMELINE_STRETCHES_MAX);
     assert_int_equal(stretch[0].state, LANE_DOWN);
     assert_int_equal(stretch[1].state, LANE_MIXED);
     assert_int_equal(stretch[1].from_us, US_PER_S);
@@ -32,7 +32,7 @@ TEST(marks_that_are_joined_are_still_counted) {
     const struct timeline_mark *mark = timeline_marks(&timeline, &count);
     for (int i = 0; i < count; i++)
         sum += 1 + (int)mark[i].others;
-    assert_in_range(count, 1, TIMELINE_MARKS_MAX);
+    assert_uint_in_range(count, 1, TIMELINE_MARKS_MAX);
     assert_int_equal(sum, 5 * TIMELINE_MARKS_MAX);
     timeline_free(&timeline);
 }

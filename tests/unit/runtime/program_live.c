@@ -294,7 +294,7 @@ TEST(a_link_to_a_paused_node_holds_only_so_much) {
     submit("pause B");
     wait_for("A drop");
     assert_int_equal(event.reason, DROP_FULL);
-    assert_in_range(host()->waiting[A][B], HOST_LINK_BYTES, HOST_LINK_BYTES + 2000);
+    assert_uint_in_range(host()->waiting[A][B], HOST_LINK_BYTES, HOST_LINK_BYTES + 2000);
     submit("kill B");
     wait_for("B stop");
     assert_true(counts[EVENT_DROP][B] > 2000);

@@ -162,7 +162,8 @@ TEST(the_history_returns_every_event_and_counts_their_memory) {
     fill(HISTORY_BYTES_MAX);
     for (size_t i = 0; i < MANY; i += 97)
         assert_memory_equal(history_get(&history, i, &event), nth(i), sizeof event);
-    assert_in_range(history.bytes, (MANY - HISTORY_BLOCK) * sizeof event, 2 * MANY * sizeof event);
+    assert_uint_in_range(history.bytes, (MANY - HISTORY_BLOCK) * sizeof event,
+                         2 * MANY * sizeof event);
 }
 
 TEST(a_moment_includes_all_events_of_its_instant) {
@@ -191,7 +192,7 @@ TEST(any_moment_looks_as_it_did_and_costs_less_than_a_block) {
     for (size_t number = MANY; number > 3000; number = number * 2 / 3) {
         const uint64_t before = folded;
         const struct view *view = history_view(&history, &moment, number);
-        assert_in_range(folded - before, 1, HISTORY_BLOCK - 1);
+        assert_uint_in_range(folded - before, 1, HISTORY_BLOCK - 1);
         state_init(&ring, &header);
         view_init(&expected, &header, &ring);
         for (size_t i = 0; i < number; i++) {
@@ -225,7 +226,7 @@ TEST(at_the_limit_the_oldest_go_and_the_rest_is_as_it_was) {
     const size_t limit = history.bytes / 3;
     fill(limit);
     const size_t oldest = history.first;
-    assert_in_range(history.bytes, 1, limit);
+    assert_uint_in_range(history.bytes, 1, limit);
     assert_true(oldest >= MANY / 2 && oldest < MANY && !history_has(&history, oldest - 1));
     assert_memory_equal(history_get(&history, oldest, &event), nth(oldest), sizeof event);
     assert_int_equal(history_from_us(&history), event.t_us);

@@ -101,7 +101,7 @@ TEST(too_few_descriptors_are_an_error_that_names_the_limit) {
         EXPECT_TEXT(info.text, text_temp("[...]the limit is %d)[...]", most));
     }
     close_cluster();
-    assert_in_range(most - open, 1, 44); /* as many as the message says */
+    assert_uint_in_range(most - open, 1, 44); /* as many as the message says */
     assert_no_leak(before);
 }
 

@@ -205,7 +205,7 @@ TEST(ten_times_the_speed_is_never_faster_than_that) {
     cluster_speed(cluster, 10000, TIME_NEVER, 0);
     run_for(US_PER_S);
     const int64_t cluster_us = cluster_now_us(cluster) - from_us;
-    assert_in_range(cluster_us, US_PER_S, (sys_now_ns() - from_ns) / 100 + 10);
+    assert_uint_in_range(cluster_us, US_PER_S, (sys_now_ns() - from_ns) / 100 + 10);
 }
 
 /* A thread that spins uses a whole core; these use far less than half of one. */

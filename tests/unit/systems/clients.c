@@ -49,7 +49,7 @@ static void write_for(int ms, enum answer a, enum answer b) {
         }
         events = 0;
         clients_report(&clients);
-        assert_in_range(events, 0, CLIENTS_EVENTS_MAX);
+        assert_uint_in_range(events, 0, CLIENTS_EVENTS_MAX);
     }
 }
 

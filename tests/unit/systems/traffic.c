@@ -253,7 +253,7 @@ TEST(an_election_is_traced_without_retransmissions_and_up_to_a_rate) {
         assert_true(tcp_after(20, TO_CLIENT, DOWN) && !packet.routine);
     for (int i = 0; i < 500; i++)
         count += tcp_after(20, TO_CLIENT, DOWN);
-    assert_in_range(count, 19, 21);
+    assert_uint_in_range(count, 19, 21);
 }
 
 TEST(an_unknown_protocol_is_named_by_port_and_size) {
@@ -270,8 +270,8 @@ TEST(an_unknown_protocol_is_named_by_port_and_size) {
         irregular += tcp_after(200, TO_CLIENT, data, 300 + i);
     for (size_t i = 1; i <= 1024; i *= 2)
         news += tcp_after(1, TO_SERVER, data, i) && !packet.routine;
-    assert_in_range(regular, 20, 21);
-    assert_in_range(irregular, 3, 4);
+    assert_uint_in_range(regular, 20, 21);
+    assert_uint_in_range(irregular, 3, 4);
     assert_int_equal(news, 4);
 }
 

@@ -621,8 +621,8 @@ TEST(the_numbers_are_those_of_the_stretches) {
         play(MS(END_MS));
         const struct summary summary = summary_of(&monitor.state, MS(END_MS));
         /* Where a third copy takes the place of another, a part of one gap can be missed. */
-        assert_in_range(summary.split_brain_us, time_max(split_us - (has_three ? MS(300) : 0), 0),
-                        split_us);
+        assert_uint_in_range(summary.split_brain_us,
+                             time_max(split_us - (has_three ? MS(300) : 0), 0), split_us);
         assert_int_equal(summary.downtime_us, down_us);
         assert_int_equal(interval_us[SUMMARY_DOWNTIME], down_us);
         assert_true(has_three || interval_us[SUMMARY_SPLIT_BRAIN] == split_us);

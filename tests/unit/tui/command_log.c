@@ -268,7 +268,7 @@ static void all_stop_together(const char *settings, const char *keys, const char
     for (int i = 0; i < 3000 && d.breakpoint.active; i++)
         pass(0);
     assert_false(d.breakpoint.active);
-    assert_in_range(d.now_us, true_us, true_us + US_PER_MS);
+    assert_uint_in_range(d.now_us, true_us, true_us + US_PER_MS);
 }
 
 TEST(expect_wait_and_a_breakpoint_come_true_at_the_same_moment_also_in_the_past) {

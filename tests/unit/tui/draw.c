@@ -438,8 +438,8 @@ TEST(every_style_uses_only_colours_that_the_terminal_has) {
             const int highest = theme == THEME_MONO ? THEME_DEFAULT : most[depth];
             for (enum style style = 0; style < STYLE_COUNT; style++) {
                 const struct theme_look look = theme_look(theme, depth, style);
-                assert_in_range(look.fg + 1, 0, highest + 1);
-                assert_in_range(look.bg + 1, 0, highest + 1);
+                assert_uint_in_range(look.fg + 1, 0, highest + 1);
+                assert_uint_in_range(look.bg + 1, 0, highest + 1);
             }
         }
     }

@@ -128,7 +128,7 @@ static void assert_nothing_overlaps(int cols, int rows) {
 
 static void assert_links_are_free(int cols, int rows) {
     for (int place = 0; place < stage.nodes; place++) {
-        assert_in_range(stage.cut[place], stage.first[place], stage.first[place + 1] - 1);
+        assert_uint_in_range(stage.cut[place], stage.first[place], stage.first[place + 1] - 1);
         for (int i = stage.first[place]; i < stage.first[place + 1]; i++) {
             const struct stage_cell at = stage.path[i], next = stage.path[i + 1];
             assert_true(at.row >= 0 && at.col >= 0 && at.row < rows && at.col < cols);

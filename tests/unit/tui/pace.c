@@ -274,6 +274,6 @@ TEST(a_late_frame_finds_the_election_at_its_beginning) {
     clock_pass(240000);
     d.real_us = clock_now_us();
     intake_events(&d);
-    assert_in_range(d.present_us, change_us, change_us + 240 * 160);
+    assert_uint_in_range(d.present_us, change_us, change_us + 240 * 160);
     assert_int_equal(speed_now(&d), 160);
 }

@@ -277,7 +277,7 @@ TEST(a_click_on_the_timeline_means_what_was_drawn) {
     draw_at(24, 80);
     pass(300 * US_PER_MS);
     click(21, 36);
-    assert_in_range(d.now_us, 4900 * US_PER_MS, 5100 * US_PER_MS);
+    assert_uint_in_range(d.now_us, 4900 * US_PER_MS, 5100 * US_PER_MS);
 }
 
 TEST(a_newcomer_sees_what_to_try_from_the_start_until_a_key_is_pressed) {
