@@ -241,7 +241,7 @@ static void describe_unchecked(const struct results *results, struct text *lines
 }
 
 static void describe_skipped(const struct results *results, struct text *lines) {
-    const char *names[TEST_SCENARIO_COUNT], *why[TEST_SCENARIO_COUNT];
+    const char *names[TEST_SCENARIO_COUNT] = { NULL }, *why[TEST_SCENARIO_COUNT] = { NULL };
     int count = 0;
 
     for (size_t i = 0; i < results->count && count < TEST_SCENARIO_COUNT; i++) {
