@@ -35,7 +35,7 @@ try() {
     [ "$1" = survey ] || options='--seed 1 --set shrink=no,failover=1s,patience=15s'
     [[ $1$2 != testjson* ]] || options='--seeds 1..3 --set shrink=no'
 
-    eval "ringleader $1 -q -n 3 -j 1 --keep $folder/$2 $options $3" > "$folder/$2.said" 2>&1 < /dev/null
+    eval "ringleader $1 -q -n 3 -j 1 --keep $folder/$2.kept $options $3" > "$folder/$2.said" 2>&1 < /dev/null
     if [[ $? = [123] ]] && grep -qE "^(FAIL|OPEN|ERROR).*($reasons)|for a JSON node there is" "$folder/$2.said"; then
         echo "$2"
     else

@@ -235,7 +235,7 @@ TEST(a_lost_message_is_sent_and_dropped_and_a_copy_has_its_own_id) {
 
 TEST(a_slower_clock_restates_vote_and_lease) {
     led_by_a(QUORUM_ACTIVE, ""); /* 208 are left of the lease: they now take 1/0.99 as long */
-    PLAY("60 drift A -10000\n"
+    PLAY("60 drift A -1%\n"
          "60 A votes for A in term 1 until 275.51\n"
          "60 A leases term 1 by ABC until 270.102, list 1\n");
 }
