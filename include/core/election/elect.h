@@ -171,7 +171,7 @@ int64_t elect_role_deadline(const struct elect *self, const struct elect_config 
 int64_t elect_pre_vote_deadline(const struct elect *self, const struct elect_config *config);
 /* Rule 2: how long before its vote expires node `me` already supports a pre-vote of `origin`.  For
  * a follower that a better candidate asks on the ring, this is one round without the old leader:
- * (N-1)*d.  Otherwise it is 0. */
+ * (N-1)*d.  Otherwise, and with QUORUM_NONE, it is 0. */
 int64_t elect_pre_vote_grace_us(const struct elect_config *config, uint8_t me, enum role role,
                                 uint8_t origin, bool direct);
 /* Rule 7: how long the node waits for an acknowledgement now: TH, or more on slow links. */

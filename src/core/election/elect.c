@@ -484,6 +484,10 @@ int64_t elect_pre_vote_grace_us(const struct elect_config *config, uint8_t me, e
     if (role != ROLE_FOLLOWER || origin >= me || direct)
         return 0;
 
+    /* Without a quorum no votes are counted, so the pre-vote is the only safeguard. */
+    if (config->policy == QUORUM_NONE)
+        return 0;
+
     /* The votes for a dead leader expire in the order in which its last heartbeat went round, and
      * the first pre-vote follows right behind.  If it travels any faster than that heartbeat did,
      * it meets votes that are about to expire.  They need not stop it, since the request for votes
