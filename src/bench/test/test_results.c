@@ -286,7 +286,7 @@ static void add_coverage(const struct results *results, enum audience audience,
     add_list(out, "Covered", covered.data);
 
     /* If nothing has run, only what was left out on purpose is worth a line. */
-    const bool has_run = covered.length > 0;
+    const bool has_run = covered.length > 0 || find_worst(results) != NULL;
     struct text gaps = text_local(2 * WORDS_BYTES);
     describe_waived(results, &gaps);
     if (has_run)
