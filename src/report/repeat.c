@@ -239,8 +239,8 @@ void repeat_describe_seed(const struct command_line *line, const char *source,
     const bool is_inline = text_equal(source, WRITTEN_SOURCE);
     const struct line_changes changes = {
         .without = { "seeds", "repeat", "with", is_inline ? NULL : "scenario" },
-        .with = { { "seed", digits.data },
-                  { configuration != NULL ? "with" : NULL, configuration } },
+        .with = { { .name = "seed", .text = digits.data },
+                  { .name = configuration != NULL ? "with" : NULL, .text = configuration } },
         .operand = is_inline ? NULL : source,
         .program = program,
     };
@@ -375,7 +375,8 @@ void repeat_describe_file(const struct trace_header *run, const char *path, int6
                                        .given_count = missing.name != NULL ? 1 : 0 };
     const bool has_time = for_us > 0 && for_us != TIME_NEVER;
     const struct short_text time = short_duration(has_time ? for_us : 0);
-    const struct line_changes changes = { .with = { { has_time ? "time" : NULL, time.data } },
+    const struct line_changes changes = { .with = { { .name = has_time ? "time" : NULL,
+                                                      .text = time.data } },
                                           .operand = path,
                                           .options = &of_shell,
                                           .program = &settings };
