@@ -320,7 +320,8 @@ class Redis(RedisServers):
 
     def named_master(self, node: str) -> str:
         """Returns the address of the master according to this node's Sentinel."""
-        answer = self.ask(node, SENTINEL_PORT).sentinel_master(self.master_name)
+        # In redis-py 6.4, sentinel_master() and sentinel_sentinels() raise TypeError.
+        answer = self.ask(node, SENTINEL_PORT).execute_command("SENTINEL MASTER", self.master_name)
         return str(answer["ip"])
 
     def masters(self) -> Iterator[str]:
@@ -334,7 +335,7 @@ class Redis(RedisServers):
 
         sentinel = self.ask(port=SENTINEL_PORT)
         known = sentinel.sentinel_slaves(self.master_name)
-        known += sentinel.sentinel_sentinels(self.master_name)
+        known += sentinel.execute_command("SENTINEL SENTINELS", self.master_name)
         info = self.ask(self.named_master(NODE)).info("replication")
         states = [one["state"] for one in info.values() if isinstance(one, dict)]
         return (
@@ -367,7 +368,8 @@ class Redis(RedisServers):
     def read_settings(self) -> Mapping[str, object]:
         settings = {}
         for node in sentinel_nodes()[:1]:
-            master = self.order(node, SENTINEL_PORT).sentinel_master(self.master_name)
+            sentinel = self.order(node, SENTINEL_PORT)
+            master = sentinel.execute_command("SENTINEL MASTER", self.master_name)
             settings = {"master": master["name"]} | {key: master[key] for key in SENTINEL_SETTINGS}
         return {**settings, **super().read_settings()}
 
