@@ -255,7 +255,8 @@ static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES
     }
 
     free(next.scenario);
-    if (final_verdict_print(stdout) != ERR_NONE)
+    /* If a later run could not start, the verdict of the previous one is not the result. */
+    if (code != EXIT_USAGE && code != EXIT_ENVIRONMENT && final_verdict_print(stdout) != ERR_NONE)
         code = exit_code_worse(code, exit_code_report(ERR_NO_MEMORY, NULL));
 
     /* After a failure of the environment, such as a failed write, a second error is not
