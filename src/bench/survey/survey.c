@@ -242,7 +242,7 @@ static void add_repetition(struct results *results, const struct survey_row *row
                               planned_us > 0 && planned_us != TRIAL_GUESS_US;
     const struct short_text length = short_duration(planned_us);
     const struct line_changes changes = {
-        .with = { { "only", row->plan.fault->name },
+        .with = { { .name = "only", .text = row->plan.fault->name },
                   { needs_length ? "fault-time" : NULL, length.data, .is_setting = true } },
         .unmet_needs = UNMET_UNLESS(LINK_CUT, text_equal(row->plan.fault->name, "link-cut")),
     };

@@ -51,8 +51,8 @@ void test_add_repeat(struct results *results, struct entry *entry, enum test_sea
     const struct short_text digits = short_format("%" PRIu64, seed);
     const struct line_changes changes = {
         .without = { "seeds", "time" },
-        .with = { { "only", search == SEARCH_RANDOM ? "random" : "scenarios" },
-                  { "seed", digits.data },
+        .with = { { .name = "only", .text = search == SEARCH_RANDOM ? "random" : "scenarios" },
+                  { .name = "seed", .text = digits.data },
                   { lasting != NULL ? "lasting" : NULL, lasting, .is_setting = true } },
         .unmet_needs = unmet_by_searches(1u << search),
     };

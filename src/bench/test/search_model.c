@@ -190,9 +190,9 @@ static const char *repeat_command(const struct model_search *self, const struct 
     const char *states = text_temp("%" PRIu64, check->request.limits.states_max);
     const struct line_changes changes = {
         .without = { "time" },
-        .with = { { "only", "model" },
-                  { "nodes", text_temp("%d", check->request.config.elect.nodes) },
-                  { check->request.limits.jobs == 1 ? "jobs" : NULL, "1" },
+        .with = { { .name = "only", .text = "model" },
+                  { .name = "nodes", .text = text_temp("%d", check->request.config.elect.nodes) },
+                  { .name = check->request.limits.jobs == 1 ? "jobs" : NULL, .text = "1" },
                   { is_alone(self->request) ? NULL : "states", states, .is_setting = true } },
         .unmet_needs = test_unmet_needs(1u << SEARCH_MODEL, check->header.subject),
     };
