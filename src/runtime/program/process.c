@@ -77,6 +77,9 @@ int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment,
         error = posix_spawn_file_actions_adddup2(&files, out, STDOUT_FILENO);
     if (error == 0)
         error = posix_spawn(pid, "/bin/sh", &files, &how, arguments, environment);
+    /* Discard such a Ctrl-Z, or it stops the shell as soon as that unblocks its signals. */
+    if (error == 0)
+        (void)kill(*pid, SIGCONT);
 
     (void)posix_spawn_file_actions_destroy(&files);
     (void)posix_spawnattr_destroy(&how);

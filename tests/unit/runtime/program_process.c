@@ -59,6 +59,39 @@ TEST(an_exit_is_described_by_its_status_and_the_last_line_of_this_life) {
                 "$ sh -c 'kill -KILL $$'; exit $? => signal 9 (Killed)[...]\n");
 }
 
+static void ignore_signal(int number) {}
+
+/* A new program is in our process group for a moment, so a Ctrl-Z can reach it. */
+TEST(ctrl_z_during_its_start_does_not_stop_a_program) {
+    const pid_t parent = getpid(), group = getpgrp();
+    (void)the_launcher();
+    assert_true(group == parent || setpgid(0, 0) == 0);
+    signal(SIGTSTP, ignore_signal);
+
+    const pid_t sender = fork();
+    assert_true(sender >= 0);
+    while (sender == 0) {
+        if (getppid() != parent || kill(0, SIGTSTP) != 0)
+            _exit(0);
+        (void)poll(NULL, 0, 1);
+    }
+
+    int stopped = 0;
+    for (int i = 0; i < 200; i++) {
+        siginfo_t seen;
+        assert_false(process_start(&process, &launcher, "env true; env true", &info));
+        assert_int_equal(waitid(P_PID, (id_t)process.pid, &seen, WEXITED | WSTOPPED | WNOWAIT), 0);
+        stopped += seen.si_code == CLD_STOPPED;
+        process_kill(&process);
+    }
+
+    kill(sender, SIGKILL);
+    assert_int_equal(waitpid(sender, NULL, 0), sender);
+    signal(SIGTSTP, SIG_DFL);
+    (void)setpgid(0, group);
+    assert_int_equal(stopped, 0);
+}
+
 /* Children in the program's group, in their own, and one whose parent has gone.  They and nobody
  * else hold the pipe open; they open it through /proc, since process_start() closes all others. */
 static void start_family(int held) {
