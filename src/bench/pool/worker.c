@@ -53,7 +53,6 @@ struct worker_page {
 static struct worker_page *own_page; /* NULL in the parent */
 
 static void note_ready(void) {
-    cpu_share_give_way(false);
     own_page->is_ready = true;
 }
 
@@ -82,9 +81,7 @@ static _Noreturn void work(const struct worker *self, struct job *job, pid_t par
         dup2(fileno(self->file[WORKER_ERRORS]), STDERR_FILENO) < 0)
         _exit(EXIT_ENVIRONMENT);
 
-    /* A start can fill all cores for seconds, and nothing is measured during it. */
     cpu_share_begin();
-    cpu_share_give_way(self->has_neighbours);
 
     own_page = self->page;
     waiting_hand_over(show_wait);

@@ -15,10 +15,9 @@ enum worker_file { WORKER_OUTPUT, WORKER_ERRORS, WORKER_FILES };
 
 /* It begins as zeroes. */
 struct worker {
-    bool has_neighbours; /* for worker_start(): others run, to which its start gives way */
-    pid_t process;       /* 0: it does not run */
-    int status;          /* of waitpid(), once it has ended */
-    int64_t kill_us;     /* when it is killed after worker_stop(), or ended by itself; else 0 */
+    pid_t process;   /* 0: it does not run */
+    int status;      /* of waitpid(), once it has ended */
+    int64_t kill_us; /* when it is killed after worker_stop(), or ended by itself; else 0 */
     struct worker_page *page; /* owned: the memory that it shares with us */
     size_t page_bytes;
     FILE *file[WORKER_FILES]; /* owned; they are in memory, so that a full disk loses nothing */

@@ -293,7 +293,6 @@ static void start_next(struct cluster_pool *self, int64_t now_us) {
         !capacity_admit(&self->capacity, clusters, now_us))
         return;
 
-    next->worker.has_neighbours = clusters.running > 0;
     const enum err err = worker_start(&next->worker, next->job, &self->info);
     if (err != ERR_NONE) {
         worker_free(&next->worker);

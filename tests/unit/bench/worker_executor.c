@@ -25,7 +25,7 @@ struct fake {
 
     /* Its result. */
     int try, found_running; /* itself included */
-    char share[2][64];      /* as the kernel tells it, before and after its cluster is ready */
+    char autogroup[64];     /* /proc/self/autogroup while its cluster starts */
 };
 
 static struct {
@@ -57,9 +57,8 @@ static void play(const struct campaign *unused, struct campaign_run *run) {
     text_copy(shared->folder, sizeof shared->folder, programs_launcher.folder);
     shared->begun++;
 
-    (void)sys_read_file("/proc/self/autogroup", fake->share[0], sizeof fake->share[0]);
+    (void)sys_read_file("/proc/self/autogroup", fake->autogroup, sizeof fake->autogroup);
     run->spec.on_started();
-    (void)sys_read_file("/proc/self/autogroup", fake->share[1], sizeof fake->share[1]);
     printf("try %d", fake->try);
 
     while (shared->begun < fake->waits_for)
@@ -207,13 +206,12 @@ TEST(an_interrupted_pool_gives_the_busy_try_of_a_job_that_waits_for_its_next) {
     assert_false(jobs[1]->has_result);
 }
 
-TEST(a_start_gives_way_only_beside_others_and_only_until_it_is_over) {
+TEST(each_starting_cluster_has_a_full_cpu_share_of_its_own) {
     play_both((struct fake){ 0 }, (struct fake){ 0 });
-    if (access("/proc/self/autogroup", W_OK) != 0)
+    if (access("/proc/self/autogroup", R_OK) != 0)
         skip();
 
-    for (int i = 0; i < 2; i++) {
-        assert_non_null(strstr(fake_at(i)->share[0], i == 0 ? "nice 0" : "nice 10"));
-        assert_non_null(strstr(fake_at(i)->share[1], "nice 0"));
-    }
+    assert_string_not_equal(fake_at(0)->autogroup, fake_at(1)->autogroup);
+    for (int i = 0; i < 2; i++)
+        assert_non_null(strstr(fake_at(i)->autogroup, "nice 0"));
 }
