@@ -58,6 +58,11 @@ static bool is_quorum(const struct step_context *step, struct node_set votes) {
     return quorum_holds(step->config->policy, step->config->nodes, step->membership.members, votes);
 }
 
+/* May a node bypass the ring (rule 8)?  In the textbook ring it never does. */
+static bool may_ask_directly(const struct elect_config *config) {
+    return config->policy != QUORUM_NONE && !rule_broken(config->broken, RULE_DIRECT_MESSAGES);
+}
+
 /* Has another node been granted a lease in our term, or in a later one?  Only the policy
  * `active` must ask: its membership changes, so two quorums need not have a node in common whose
  * single vote would prevent that.  If the greatest granted term is that of our own lease, we may
@@ -235,6 +240,11 @@ static bool forward(const struct step_context *step, struct message message) {
 
         waiting_remove(self, i);
         emit_drop(step, old, DROP_SUPERSEDED);
+
+        /* A silent node sends no timely answer to end the backoff.  If each message is replaced
+         * before its wait ends, that node is never skipped, and only rule 8 could get past it. */
+        if (self->backoff > 0 && !may_ask_directly(step->config))
+            self->backoff--;
     }
 
     return pass(step, message, self->me);
@@ -262,11 +272,6 @@ void elect_answered(struct elect *self, const struct timers *timers, const struc
 }
 
 /* ---- rule 8: directly --------------------------------------------------------- */
-
-/* May a node bypass the ring (rule 8)?  In the textbook ring it never does. */
-static bool may_ask_directly(const struct elect_config *config) {
-    return config->policy != QUORUM_NONE && !rule_broken(config->broken, RULE_DIRECT_MESSAGES);
-}
 
 /* Rule 8: our last message did not get round the ring, so send this one to all nodes at once,
  * without acknowledgements.  A pre-vote does not go to better nodes, which would refuse it. */

@@ -342,6 +342,21 @@ TEST(rule_7_an_answer_that_comes_after_the_wait_doubles_it_up_to_about_h) {
                 "611 ack 9, took 10 => | backoff 0\n");
 }
 
+TEST(rule_7_without_direct_messages_a_replaced_hop_halves_the_wait) {
+    ring_of(3, QUORUM_NONE);
+    STORY(step, "B follower, voted C, bound 900, backoff 2\n"
+                "600 A's heartbeat => pass to C\n"
+                "601 A's heartbeat => drop A's heartbeat: superseded; pass to C | backoff 1\n"
+                "waiting => A's heartbeat at C until 621\n"
+                "602 A's heartbeat => drop A's heartbeat: superseded; pass to C | backoff 0\n"
+                "603 A's heartbeat => drop A's heartbeat: superseded; pass to C\n");
+
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "B follower, voted C, bound 900, backoff 2\n"
+                "600 A's heartbeat => pass to C\n"
+                "601 A's heartbeat => drop A's heartbeat: superseded; pass to C\n");
+}
+
 TEST(rule_7_a_message_that_no_node_takes_is_home_or_ends_at_its_origin) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "A follower\n"
