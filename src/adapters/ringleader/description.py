@@ -103,6 +103,7 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "fencing": system.has_fencing,
         "once": " ".join(steps).replace("_", "-"),
         "actions": " ".join(targets),
+        "procedures": " ".join(f"{fault}={name}" for fault, name in system.procedures.items()),
         "optional-target": " ".join(name for name in targets if targets[name] == "optional"),
         "required-target": " ".join(name for name in targets if targets[name] == "required"),
     }
@@ -115,6 +116,7 @@ def _client_lines(system: System) -> dict[str, object]:
         "client": _driver_name(system.driver) or "the file's client",
         "client-timeout": system.driver and _duration(system.client_timeout_s),
         "outside-client": system.has_outside_client,
+        "replica": system.defines("read_local") or system.defines("check_replication"),
         "lookup": system.has_lookup,
         "stores-data": not system.stores_data and "no",
     }

@@ -72,6 +72,10 @@ class System(ABC):
     settings: Mapping[str, object] = {}  # as if they were given on the command line
     remedies = Remedies()
 
+    # Where the system's manual requires an operator: the action for each fault of `survey`, as in
+    # {"wipe": "replace"}. It runs right after the repair, on each node that the fault targeted.
+    procedures: Mapping[str, str] = {}
+
     # The shape of the cluster.
     nodes = 3
     minimum_nodes = 2
@@ -174,6 +178,21 @@ class System(ABC):
         """Tells whether this node's part of the cluster is complete. It is `starting` until then,
         unless it is killed first."""
         return True
+
+    def holds_data(self) -> bool:
+        """Tells whether this member should have our clients' writes. One of another shard need not.
+        The answer must not depend on its health."""
+        return True
+
+    def read_local(self) -> Iterable[int]:
+        """Returns the numbers in this member's own copy, each as often as it is stored, to be
+        compared with the leader's. The request must not be forwarded to another member."""
+        raise NotImplementedError
+
+    def check_replication(self) -> None:
+        """Replaces read_local() in a system without local reads. Raises a failure with the reason
+        unless the system's own replication status shows that this member has caught up."""
+        raise NotImplementedError
 
     def client(self) -> Client:
         """Without this method, nothing is written to the system."""

@@ -8,7 +8,7 @@ import re
 import subprocess
 import sys
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import TYPE_CHECKING, NoReturn
 
 from ringleader import description
@@ -73,8 +73,18 @@ def answer_lookups(client: Client) -> None:
             print(("found" if is_there else "missing") + (f" {node}" if node else ""))
 
 
-def print_numbers(client: Client) -> None:
-    print("".join(f"{number}\n" for number in client.read()), end="")
+def print_numbers(numbers: Iterable[int]) -> None:
+    print("".join(f"{number}\n" for number in numbers), end="")
+
+
+def print_replica(system: System) -> None:
+    if not system.holds_data():
+        print("no-data")
+    elif system.defines("read_local"):
+        print_numbers(system.read_local())
+    else:
+        system.check_replication()
+        print("in-sync")
 
 
 def print_settings(system: System) -> None:
@@ -132,7 +142,8 @@ def verbs_of(system: System) -> dict[str, Callable[[], int | None]]:
         "settings": lambda: print_settings(system),
         "write": lambda: answer_writes(system.client()),
         "lookup": lambda: answer_lookups(system.client()),
-        "read": lambda: print_numbers(system.client()),
+        "read": lambda: print_numbers(system.client().read()),
+        "replica": lambda: print_replica(system),
         "server": system.restart_server,
         "manager": system.restart_manager,
     }
