@@ -16,7 +16,7 @@ MISSING += $(if $(filter install,$(BUILDING)),$(call absent,lowdown))
 MISSING += $(if $(TESTING),$(call absent,prove) $(call absent,python3))
 MISSING += $(if $(filter test,$(BUILDING)),$(call absent,tmux))
 MISSING += $(if $(call absent,apt-get),,$(if $(filter test,$(BUILDING)),$(call absent,redis-server) $(call absent,etcd) \
-    $(call unimportable,redis) $(call unimportable,etcd3) $(call unimportable,yaml)))
+    $(call unimportable,redis) $(call unimportable,etcd3) $(call unimportable,yaml) $(call unimportable,xdist)))
 MISSING := $(strip $(MISSING))
 endif
 

@@ -8,6 +8,8 @@ KINDS ?= systems tty oracles tools unit stress cli
 ONLY ?=
 # ALL=1: the slow tests run, too, and the others try more seeds, rows and failures.
 export ALL ?=
+# The adapters that the conformance suite runs.
+export SYSTEMS ?= redis etcd
 FUZZ_SECONDS ?= 20
 # 0: libFuzzer draws a seed.
 FUZZ_SEED ?= 0
@@ -34,7 +36,7 @@ TESTS_cli := $(call found,cli/*/*.txt) $(wildcard assets/scenarios/*.ring)
 TESTS_tty := $(call found,tty/*.c tty/*.sh)
 TESTS_oracles := $(call found,oracles/*/*.txt oracles/prove/*.c oracles/prove/tables oracles/prove/agree_programs.py)
 TESTS_stress := $(call found,stress/fuzz/*.c stress/chaos/*.c stress/chaos/*.txt stress/memory/*.sh)
-TESTS_systems := $(call found,systems/*.txt)
+TESTS_systems := $(call found,systems/test_*.py) $(call found,systems/*.txt)
 TESTS_tools := $(call found,tools/*.txt)
 TESTS_web := $(call found,web/*.js)
 TESTS_pages := $(wildcard README.md assets/manual/*.md assets/manual/reference/*.md src/*.md tests/README.md tests/oracles/*/README.md)
@@ -80,7 +82,7 @@ test-programs: all $(call programs,$(TESTS))
 test: test-programs $(if $(filter web,$(KINDS)),web browser) ## the tests; KINDS='unit tty', ONLY=part-of-path, ALL=1
 	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' exec tests/run $(TESTS)
 deep: ## the tests that say `slow:`, and with ALL=1 those that say `deep:`
-	$(AGAIN) DEEP=1 SAYING='slow|deep'
+	$(AGAIN) DEEP=1 SAYING='slow|deep' ONLY='$(shell grep -l 'mark[.]slow' $(TESTS_systems))'
 pages: ## the examples and links of the README and the manual
 	$(AGAIN) KINDS=pages
 lint: ## the rules for the sources

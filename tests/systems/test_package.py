@@ -14,6 +14,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
+from lib import ADAPTERS
 from ringleader import Failed, Refused, UsageError, description, stores, systems, verbs
 from ringleader.__main__ import find
 from ringleader.config import secrets_in, seconds
@@ -144,9 +145,6 @@ class Clients(unittest.TestCase):
     def test_a_line_is_written_in_one_piece(self):
         ours, theirs = socket.socketpair(type=socket.SOCK_SEQPACKET)
         with ours, theirs:
-            subprocess.run([sys.executable, "-Bu", DATA / "systems/duel.py", "version"], stdout=theirs)
+            command = [sys.executable, "-Bu", DATA / "systems/duel.py", "version"]
+            subprocess.run(command, stdout=theirs, env=os.environ | {"PYTHONPATH": ADAPTERS})
             self.assertTrue(ours.recv(999, socket.MSG_DONTWAIT).endswith(b"\n"))
-
-
-if __name__ == "__main__":
-    unittest.main()

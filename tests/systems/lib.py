@@ -1,0 +1,158 @@
+"""Runs ringleader for the pytest tests. conftest.py has the fixtures."""
+
+import contextlib
+import json
+import os
+import shlex
+import subprocess
+import tempfile
+import time
+from dataclasses import dataclass
+from pathlib import Path
+
+from judge import Truth, Verdict
+from recorded import read_trace
+
+ROOT = Path(__file__).resolve().parents[2]
+ADAPTERS = ROOT / "src/adapters"
+PROGRAM = Path(os.getenv("RINGLEADER", ROOT / "build/ringleader")).resolve()
+
+NOTEBOOK = "tests/data/systems/notebook.py"  # a small fake system that stores writes
+A_LEADS = "--state '[ $NODE = A ] && echo leader || echo follower'"
+
+SECOND_US = 1_000_000
+PASS, FAIL, USAGE, INCONCLUSIVE = range(4)  # exit codes
+
+
+def wait_for(condition, timeout_s=120):
+    deadline = time.monotonic() + timeout_s
+    while not condition():
+        assert time.monotonic() < deadline, f"the condition was not met within {timeout_s} s"
+        time.sleep(0.1)
+
+
+def processes_in(folder):
+    """Returns the IDs of the processes whose working directory is in this folder."""
+    found = []
+    for pid in filter(str.isdigit, os.listdir("/proc")):
+        with contextlib.suppress(OSError):
+            if Path(os.readlink(f"/proc/{pid}/cwd")).is_relative_to(folder):
+                found.append(int(pid))
+    return found
+
+
+@dataclass(repr=False)
+class Run:
+    """A finished scenario, or one row of a survey. Indexing reads its JSON result."""
+
+    result: dict
+    trace: Path
+    logs: Path
+
+    def __getitem__(self, key):
+        return self.result[key]
+
+    def events(self, kind):
+        records = map(json.loads, self.trace.read_text().splitlines())
+        return [record for record in records if record.get("event") == kind]
+
+    def log(self, name):
+        return (self.logs / f"{name}.log").read_text(errors="replace")
+
+    def has_failure(self, text):
+        return any(text in failure for failure in self["failures"])
+
+    def phases(self):
+        """Returns the result of each phase of a survey row."""
+        return {name: phase["result"] for name, phase in self["phases"].items()}
+
+
+class Cli:
+    """The program under test, in a scratch folder that links to `assets` and `tests`.
+
+    Arguments are one string, which is split as in a shell. Each command and its output are printed,
+    so that pytest shows them if the test fails."""
+
+    def __init__(self, folder):
+        self.folder = folder
+        for name in "assets", "tests":
+            (folder / name).symlink_to(ROOT / name)
+
+    def write(self, name, text):
+        """Creates a file, which is executable if it begins with #!."""
+        path = self.folder / name
+        path.parent.mkdir(exist_ok=True)
+        path.write_text(text)
+        if text.startswith("#!"):
+            path.chmod(0o755)
+
+    def read(self, name):
+        return (self.folder / name).read_text()
+
+    @contextlib.contextmanager
+    def start(self, arguments, **variables):
+        """Yields the running process, whose output goes to the files `stdout` and `stderr`. Then
+        terminates it if it still runs, and checks that it has left nothing behind."""
+        print(f"$ ringleader {arguments}")
+        with tempfile.TemporaryDirectory() as sandboxes:
+            with open(self.folder / "stdout", "w") as out, open(self.folder / "stderr", "w") as err:
+                process = subprocess.Popen(
+                    [PROGRAM, *shlex.split(arguments)],
+                    cwd=self.folder,
+                    env=os.environ | {"TMPDIR": sandboxes, "LC_ALL": "C.UTF-8"} | variables,
+                    stdin=subprocess.DEVNULL,
+                    stdout=out,
+                    stderr=err,
+                )
+            try:
+                yield process
+            finally:
+                process.terminate()
+                process.wait()
+                print(self.read("stderr") + self.read("stdout"))
+
+            assert "Sanitizer" not in self.read("stderr")  # its exit code can be that of a FAIL
+            assert os.listdir(sandboxes) == []
+            wait_for(lambda: not processes_in(sandboxes))
+
+    def __call__(self, arguments, **variables):
+        """Runs a command to its end, with these additions to the environment."""
+        with self.start(arguments, **variables) as process:
+            code = process.wait()
+        return subprocess.CompletedProcess(arguments, code, self.read("stdout"), self.read("stderr"))
+
+    def runs(self, command, arguments, **variables):
+        """Returns the results of `run` or `survey` by their names."""
+        kept = Path(tempfile.mkdtemp(prefix="kept-", dir=self.folder))
+        done = self(f"{command} -q --format json --keep {kept} {arguments}", **variables)
+        assert done.returncode in (PASS, FAIL, INCONCLUSIVE), done.stderr
+
+        report = json.loads(done.stdout)
+        assert done.returncode == report["exit"]
+        return {
+            run["name"]: Run(run, kept / f"{run['name']}.jsonl", kept / f"{run['name']}-logs")
+            for run in report["runs"]
+        }
+
+    def run(self, arguments, scenario):
+        """Runs the text of a scenario."""
+        self.write("scenario.ring", scenario)
+        (run,) = self.runs("run scenario.ring", arguments).values()
+        return run
+
+    def survey(self, fault, arguments):
+        """Runs one row of a survey. Other tests load the machine, so its deadlines are extended
+        by the measured wait for a CPU, as they are for users."""
+        return self.runs(f"survey --only {fault}", arguments, RINGLEADER_ASSUME_QUIET="")[fault]
+
+    def explain(self, path, options=""):
+        return self(f"explain {path} {options}").stdout
+
+
+def assert_logs_match_trace(cli, run):
+    """Checks what `explain` reports from the servers' logs alone against the run's own trace."""
+    explained = json.loads(cli.explain(run.logs, "--format json"))
+    verdict = Verdict(Truth(read_trace(str(run.trace))), explained)
+
+    assert not verdict.false_statements()
+    assert not any(verdict.omissions().values()), verdict.omissions()

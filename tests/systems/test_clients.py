@@ -1,0 +1,121 @@
+"""What the clients measure, on small fake systems."""
+
+# slow: it waits for real clusters.
+
+import json
+
+import pytest
+from lib import A_LEADS, FAIL, INCONCLUSIVE, NOTEBOOK, PASS, SECOND_US, wait_for
+
+ISOLATE_LEADER = """
+    0s  isolate leader
+    +0s expect writes A within 60s
+    +9s heal
+"""
+
+# Stores every write, answers no lookup, and records the environment of the outside client.
+BLIND_CLIENT = """
+[ $1 = read ] && exec cat numbers
+[ $1$NODE = writeoutside ] && echo "$(uname -n) $IP ${NUMBER-no number}, peers $PEERS" > variables
+while read -r n; do [ $1 = write ] && echo $n >> numbers && echo yes || echo unknown; done
+"""
+
+# Once the file `go` exists, A repeats a write, B exits, and the outside client hangs.
+FAULTY_CLIENT = """
+[ $1 = read ] && exec cat numbers
+while read -r n; do
+    case $NODE$(test -e go && mkdir $NODE.once 2> /dev/null && echo !) in
+    A!) echo $n >> numbers ;;
+    B!) echo I give up >&2; exit 5 ;;
+    outside!) sleep 900 ;;
+    esac
+    [ ! -e seen ] || echo seen >&2
+    echo $n >> numbers; echo yes
+done
+"""
+
+
+@pytest.fixture
+def slate(cli):
+    """A system that names its client, has one outside, and stores no data."""
+    lines = cli.read(NOTEBOOK).splitlines(keepends=True)
+    head = "# outside-client: yes\n# client: a pen\n# client-timeout: 300ms\n# stores-data: no\n"
+    cli.write("slate.py", "".join([*lines[:2], head, *lines[2:]]))
+    return "./slate.py"
+
+
+def test_without_an_outside_client_any_served_client_ends_the_downtime(cli):
+    run = cli.run(f"-n 2 -- {NOTEBOOK}", ISOLATE_LEADER)
+
+    assert run["exit"] == PASS
+    assert run["clients"]["downtime_of"] == "all"
+    assert run["summary"]["downtime_us"] < run["clients"]["downtime_us"]["B"]
+    assert run["clients"]["stale_reads"] is None
+
+
+def test_the_outside_client_sees_that_the_leader_is_isolated(cli):
+    run = cli.run(f"-n 2 --max-downtime 7s --set outside-client=yes -- {NOTEBOOK}", ISOLATE_LEADER)
+    downtime_us = run["clients"]["downtime_us"]
+
+    assert run["exit"] == FAIL
+    assert run.has_failure("downtime limit")
+    assert run["summary"]["downtime_us"] == downtime_us["outside"] > downtime_us["A"]
+
+
+def test_fresh_reads_do_not_pass_if_no_lookup_is_answered(cli):
+    cli.write("blind", BLIND_CLIENT)
+    client = "--client 'sh blind' --set outside-client=yes,lookup=yes,max-stale=0"
+    run = cli.run(f"-n 2 {A_LEADS} {client} -- sleep 600", "1s end")
+
+    assert run["exit"] == INCONCLUSIVE
+    assert run["reason"] == "fresh reads is required, but could not be checked"
+    assert any("no `lookup` was answered" in entry["why"] for entry in run["not_checked"])
+    assert cli.read("variables") == "outside 10.77.0.100 no number, peers A B\n"
+
+
+def test_a_system_without_data_reports_its_client_and_no_lost_writes(cli, slate):
+    run = cli.run(f"-n 2 -- {slate}", "1s end")
+    text = cli.explain(run.trace)
+
+    assert run["exit"] == PASS
+    assert run["summary"]["lost_writes"] is run["writes"]["lost"] is None
+    assert "answered, no data stored" in text
+    assert "measured with a pen and a timeout of 300 ms" in text
+
+
+def test_a_client_that_exits_hangs_or_repeats_a_write_is_reported(cli, slate):
+    cli.write("faulty", FAULTY_CLIENT)
+    cli.write("s.ring", '1s note ready to go\n+0s expect log A "seen" within 300s\n+2s end\n')
+    with cli.start(f"run s.ring -n 2 --client 'sh faulty' --trace t.jsonl -- {slate}") as process:
+        wait_for(lambda: "ready to go" in cli.read("stdout"))
+        cli.write("go", "")
+        wait_for(lambda: "outside client has been waiting" in cli.read("stdout"))
+        cli.write("seen", "")
+        assert process.wait() == PASS
+
+    text = cli.read("stdout")
+    assert "B's client exits with 5, and is started again: I give up" in text
+    assert "the downtime was measured with your own client (--client)" in text
+    assert "1 write was carried out more than once" in text
+    assert "1 client exited and had to be started again" in text
+    assert "1 write kept a client waiting for more than 15.0 s" in text
+
+    (run,) = json.loads(cli.explain("t.jsonl", "--format json"))["runs"]
+    assert run["client"]["yours"]
+    assert run["summary"]["repeated_writes"] == run["clients"]["restarts"] == 1
+    assert run["summary"]["downtime_us"] > 15 * SECOND_US
+
+
+@pytest.mark.parametrize("mode", ["", "no-sync"])
+def test_a_leader_with_a_hung_disk_is_an_outage(cli, mode):
+    scenario = """
+        0s  disk leader hangs
+        +4s disk all works
+        +0s expect outage below 3s
+    """
+    run = cli.run(f"--max-downtime 3s -- {NOTEBOOK} {mode}", scenario)
+
+    assert run["outage_us"] == run["writes"]["lost"] == 0  # it was the leader throughout
+    assert run.has_failure("downtime limit")
+    assert run.has_failure("outage below")
+    assert run.has_failure("no write succeeded")

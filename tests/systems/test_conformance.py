@@ -1,0 +1,178 @@
+"""What every adapter must do, checked against the real system.
+
+    pytest tests/systems/test_conformance.py --systems 'patroni galera'
+"""
+
+# workers: 3
+
+import re
+from dataclasses import dataclass
+
+import pytest
+from lib import ADAPTERS, FAIL, PASS, assert_logs_match_trace
+from ringleader.__main__ import find
+
+# How a member is compared with the leader.
+LOCAL_READ = "local-read"
+REPLICATION_STATUS = "replication-status"
+ROLE_ONLY = "role"  # the system stores no data
+
+ASYNCHRONOUS = "--max-lost 1000"  # a failover may lose the latest writes
+
+
+@dataclass(frozen=True)
+class Cluster:
+    options: str = ""  # of ringleader
+    settings: str = ""  # of the system
+
+
+@dataclass(frozen=True)
+class Adapter:
+    comparison: str
+    cannot_fail_over: Cluster  # is added to `healthy`; it must start and serve clients
+    healthy: Cluster = Cluster()
+
+
+TWO_NODES = Cluster("-n 2")  # the survivor is no majority
+
+SENTINEL = Adapter(
+    LOCAL_READ,
+    healthy=Cluster(ASYNCHRONOUS),
+    cannot_fail_over=Cluster(settings="--quorum 3 --appendonly yes"),
+)
+SHARDED = Adapter(
+    LOCAL_READ,
+    healthy=Cluster(ASYNCHRONOUS),
+    cannot_fail_over=Cluster(settings="--cluster-replica-no-failover yes --appendonly yes"),
+)
+
+TABLE = {
+    "etcd": Adapter(
+        LOCAL_READ,
+        cannot_fail_over=TWO_NODES,
+    ),
+    "galera": Adapter(
+        LOCAL_READ,
+        cannot_fail_over=TWO_NODES,
+    ),
+    "keepalived": Adapter(
+        ROLE_ONLY,
+        cannot_fail_over=TWO_NODES,
+    ),
+    "kubernetes": Adapter(
+        ROLE_ONLY,
+        cannot_fail_over=TWO_NODES,
+    ),
+    "mongodb": Adapter(
+        LOCAL_READ,
+        cannot_fail_over=TWO_NODES,
+    ),
+    "mysql": Adapter(
+        LOCAL_READ,
+        cannot_fail_over=TWO_NODES,
+    ),
+    "nats": Adapter(
+        REPLICATION_STATUS,
+        cannot_fail_over=TWO_NODES,
+    ),
+    "pacemaker": Adapter(
+        ROLE_ONLY,
+        cannot_fail_over=Cluster("-n 2", "quorum.two_node=0"),
+    ),
+    "patroni": Adapter(
+        LOCAL_READ,
+        healthy=Cluster(ASYNCHRONOUS),
+        cannot_fail_over=TWO_NODES,
+    ),
+    "rabbitmq": Adapter(
+        REPLICATION_STATUS,
+        cannot_fail_over=TWO_NODES,
+    ),
+    "redis": SENTINEL,
+    "redis-cluster": SHARDED,
+    "repmgr": Adapter(
+        LOCAL_READ,
+        healthy=Cluster(ASYNCHRONOUS),
+        cannot_fail_over=Cluster(settings="failover=manual"),
+    ),
+    "valkey": SENTINEL,
+    "valkey-cluster": SHARDED,
+    "vault": Adapter(
+        REPLICATION_STATUS,
+        cannot_fail_over=TWO_NODES,
+    ),
+    "zookeeper": Adapter(
+        LOCAL_READ,
+        cannot_fail_over=TWO_NODES,
+    ),
+}
+
+# An adapter whose node boots after a power loss, but never starts its server again.
+STAYS_DOWN = """#!/usr/bin/env python3
+import signal
+
+from ringleader.node import WAS_READY
+from {adapter.__module__} import {adapter.__name__}
+
+
+class StaysDown({adapter.__name__}):
+    procedures = {{}}
+
+    def start(self):
+        if WAS_READY:
+            signal.pause()
+        return super().start()
+
+
+StaysDown.main()
+"""
+
+
+def pytest_generate_tests(metafunc):
+    if "system" in metafunc.fixturenames:
+        wanted = metafunc.config.getoption("systems")
+        names = TABLE if wanted == "all" else wanted.split()
+        systems = [pytest.param(name, marks=pytest.mark.needs(name)) for name in names]
+        metafunc.parametrize("system", systems)
+
+
+def kill_leader(cli, system, change=Cluster(), program=None):
+    healthy = TABLE[system].healthy
+    options = f"--timeouts short {healthy.options} {change.options}"
+    settings = f"{healthy.settings} {change.settings}"
+    return cli.survey("kill", f"{options} -- {program or system} {settings}")
+
+
+def test_every_adapter_is_in_the_table():
+    files = ADAPTERS.glob("ringleader/systems/[a-z]*.py")
+    assert set(TABLE) == {file.stem.replace("_", "-") for file in files}
+
+
+def test_a_healthy_cluster_passes(cli, system):
+    row = kill_leader(cli, system)
+
+    assert row["exit"] == PASS, row["reason"]
+    if (ADAPTERS / f"logs/{system.replace('valkey', 'redis')}.logs").exists():
+        assert_logs_match_trace(cli, row)
+    assert row.phases() == dict.fromkeys(["baseline", "fault", "failover", "recovery"], "passed")
+
+
+def test_a_cluster_that_cannot_fail_over_fails(cli, system):
+    row = kill_leader(cli, system, TABLE[system].cannot_fail_over)
+
+    assert row["exit"] == FAIL, row["reason"]
+    assert row.phases()["baseline"] == row.phases()["fault"] == "passed"
+    assert row.phases()["failover"] == "failed"
+
+
+def test_a_member_that_does_not_recover_is_named(cli, system):
+    cli.write("stays_down.py", STAYS_DOWN.format(adapter=find(system)))
+    row = kill_leader(cli, system, program="./stays_down.py")
+
+    assert row["exit"] == FAIL, row["reason"]
+    assert row.phases()["failover"] == "passed"
+    assert row.phases()["recovery"] == "failed"
+
+    killed = row.events("stop")[0]["node"]
+    assert row["phases"]["recovery"]["unhealthy"] == [killed]
+    assert re.search(rf"\b{killed}\b", row["reason"])

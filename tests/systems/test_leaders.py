@@ -1,0 +1,60 @@
+"""Fake systems with several leaders, by design or by mistake."""
+
+# slow: it waits for real clusters.
+
+import re
+
+from lib import FAIL, INCONCLUSIVE, PASS
+
+RIVALS = "--set patience=2s --timeouts short -- tests/data/systems/rivals.py"
+RESTART = """
+    0s  kill A
+    +0s revive A
+    +0s expect role A leader within 60s
+    +0s expect role B leader within 60s
+"""
+
+LEDGER = "--set kinds=C=arbiter,D=proxy -- tests/data/systems/ledger.py"
+PARTITION = """
+    0s  partition leader | others
+    +3s heal
+    +0s expect agreement within 60s
+    +0s kill leader
+"""
+
+
+def test_a_lasting_split_brain_ends_the_run_and_each_leader_is_read(cli):
+    run = cli.run(f"{RIVALS} twins", RESTART)
+    lacks = run["writes"]["lacks"]
+    text = cli.explain(run.trace, "-q")
+
+    assert run["exit"] == FAIL
+    assert run["writes"]["lost"] == min(lacks["A"]["count"], lacks["B"]["count"]) > 0
+    assert re.search(r"FAIL .* no single leader within \d+ s: A and B claim to lead", text)
+    assert re.findall("read on its own, (.) lacks", text) == ["A", "B"]
+
+
+def test_nothing_is_lost_while_one_of_two_leaders_has_every_write(cli):
+    run = cli.run(f"{RIVALS} deserted", RESTART)
+    lacks = run["writes"]["lacks"]
+
+    assert run["exit"] == INCONCLUSIVE
+    assert lacks["A"]["count"] > lacks["B"]["count"] == run["writes"]["lost"] == 0
+
+
+def test_many_primaries_are_no_split_brain_and_losing_one_is_no_failover(cli):
+    run = cli.run(f"{LEDGER} right", PARTITION)
+
+    assert run["exit"] == PASS
+    assert run["summary"]["failover_us"] is None
+    assert run["summary"]["split_brain_us"] == run["summary"]["lost_writes"] == 0
+    assert {event["node"] for event in run.events("acknowledged")} - {None} == {"A", "B", "D"}
+
+
+def test_primaries_that_write_on_both_sides_of_a_partition_are_a_split_brain(cli):
+    run = cli.run(f"{LEDGER} careless forgetful", PARTITION)
+
+    assert run["exit"] == FAIL
+    assert run["summary"]["failover_us"] is None
+    assert run["summary"]["split_brain_us"] > 0
+    assert run["summary"]["lost_writes"] > 0

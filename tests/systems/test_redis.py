@@ -1,0 +1,214 @@
+"""Redis with Sentinel, beyond the conformance suite."""
+
+import re
+
+import pytest
+from lib import FAIL, PASS, USAGE, Cli, assert_logs_match_trace
+
+pytestmark = pytest.mark.needs("redis")
+
+REDIS_CONF = "tests/data/configs/redis.conf"
+SENTINEL_CONF = "tests/data/configs/sentinel.conf"
+
+
+class TestPartition:
+    """An isolated master goes on acknowledging writes while another is elected."""
+
+    @pytest.fixture(scope="class")
+    def cli(self, namespaces, tmp_path_factory):
+        return Cli(tmp_path_factory.mktemp("partition"))
+
+    @pytest.fixture(scope="class")
+    def run(self, cli):
+        scenario = """
+            1s  isolate leader
+            +0s expect leader in others within 60s
+            +0s expect writes others within 60s
+            +5s heal
+        """
+        return cli.run(f"--config {REDIS_CONF} --config {SENTINEL_CONF} -- redis", scenario)
+
+    def test_it_is_a_split_brain_that_loses_writes(self, run):
+        assert run["exit"] == FAIL
+        assert run.has_failure("writes at once")
+        assert run.has_failure("found lost, written to A from")
+        assert run["two_leaders_us"] > 0
+        assert run["writes"]["two_writers_us"] > 0
+        assert run["writes"]["lost"] > 0
+
+    def test_the_downtime_is_that_of_the_outside_client(self, run):
+        downtime_us = run["clients"]["downtime_us"]
+
+        assert run["clients"]["downtime_of"] == "outside"
+        assert run["summary"]["downtime_us"] == downtime_us["outside"] > 0
+        assert downtime_us["A"] > downtime_us["outside"]  # lost writes count as downtime
+
+    def test_the_old_master_serves_stale_reads(self, run):
+        assert run["clients"]["longest_stale"]["server"] == "A"
+        assert all(event["node"] for event in run.events("stale"))  # not to the outside client
+
+    def test_explain_finds_the_same_in_the_trace(self, cli, run):
+        text = cli.explain(run.trace, "-v")
+
+        assert "acknowledged writes found lost, written to A from" in text
+        assert "stale reads from A," in text
+
+    def test_the_trace_has_the_votes_and_merges_other_packets(self, run):
+        sent = run.events("send")
+
+        assert any(event["message"].startswith("vote") for event in sent)
+        assert sum(event.get("packets", 0) for event in sent) > 4 * len(sent)
+
+    def test_the_logs_match_the_trace(self, cli, run):
+        names = {f"{node}{suffix}" for node in "ABC" for suffix in (".log", ".sentinel.log")}
+
+        assert {path.name for path in run.logs.iterdir()} == names
+        assert_logs_match_trace(cli, run)
+
+    def test_the_report_has_the_faults_and_the_configuration(self, cli, run):
+        cli.explain(run.trace, "--report report.md")
+        report = cli.read("report.md")
+
+        assert re.search(r"Redis with Sentinel \(Redis [\d.]+\), your configuration", report)
+        assert re.findall(r"^\d+m?s (.*)", report, re.M) == ["isolate leader", "heal", "end"]
+        assert "| driver | redis-py " in report
+        assert "redis.conf | bind, port | replaced |" in report
+        assert "sentinel.conf | sentinel notification-script | left out |" in report
+        assert "| down-after-milliseconds | 4000 | Read back" in report
+
+    def test_the_password_is_in_no_output(self, cli, run):
+        password = re.compile("pear.{1,3}tree")
+        files = [path for path in run.trace.parent.rglob("*") if path.is_file()]
+
+        assert password.search(cli.read(REDIS_CONF))
+        assert not password.search(str(run.result))
+        assert not [path for path in files if password.search(path.read_text(errors="replace"))]
+
+
+def test_min_replicas_to_write_stops_an_isolated_master(cli):
+    cli.write("safe.conf", "min-replicas-to-write 1\nmin-replicas-max-lag 2\n")
+    scenario = """
+        1s  isolate A
+        +0s expect role A refusing within 60s
+        +0s expect leader in B C within 60s
+        +0s kill A
+    """
+    run = cli.run("--config safe.conf --timeouts short -- redis", scenario)
+
+    assert run["expectations"] == {"met": 2, "failed": 0}
+    assert {"name": "min-replicas-to-write", "value": "1", "source": "read"} in run["settings"]
+
+
+@pytest.mark.parametrize(
+    "file, line, error",
+    [
+        (REDIS_CONF, "appendonly maybe", "appendonly: argument must be 'yes' or 'no'"),
+        (SENTINEL_CONF, "sentinel parallel-syncs x 1", "sentinel parallel-syncs: No such master"),
+    ],
+    ids=["server", "sentinel"],
+)
+def test_a_rejected_setting_is_reported_in_the_servers_words(cli, file, line, error):
+    cli.write("wrong.conf", f"{cli.read(file)}{line}\n")
+    done = cli("run leader-dies -q --config wrong.conf -- redis")
+
+    assert done.returncode == USAGE
+    assert f"does not start with this configuration: {error}" in done.stderr
+
+
+def test_the_server_and_sentinel_stop_and_start_separately(cli):
+    scenario = """
+        # A stopped server saves its data and stays down, unlike one that has crashed.
+        0s  stop-server B
+        +0s expect log B "DB saved on disk" within 60s
+        +0s stop-manager B
+        +0s stop-manager B
+        +0s stop-manager C
+        +2s expect role B exited within 60s
+        +0s expect no log B "Ready to accept"
+
+        # A rejected connection fails at once. A dropped one would wait for a minute.
+        +0s block A port 6379 inbound reject
+        +0s expect log C "Connection refused" within 30s
+        +0s heal
+
+        # A revived Sentinel is not mistaken for the server beside it.
+        +0s revive all
+        +0s expect ready within 60s
+        +0s stop-server B
+        +0s expect role B exited within 60s
+        +0s revive B
+    """
+    run = cli.run("--timeouts short -- redis", scenario)
+    story = cli.explain(run.trace, "-v")
+
+    assert run["exit"] == PASS
+    assert "B's manager cannot be shut down: no process has `[sentinel]`" in story
+    for process in "server", "manager":
+        assert f"B's {process} has shut down" in story
+        assert f"B's {process} starts again" in story
+
+
+@pytest.mark.slow
+def test_the_server_notices_network_and_disk_faults(cli):
+    scenario = """
+        +0s reset A C
+        +0s crash B
+        +0s wipe B
+        +0s revive B
+        +0s expect role B follower within 60s
+        +0s unplug C
+        +0s disk A full
+        +0s expect role A refusing within 60s
+        +0s expect leader B within 60s
+        +0s plug C
+        +0s kill A
+        +0s expect leader B within 60s
+    """
+    run = cli.run("--max-lost 1000 --timeouts short -- redis --appendonly yes", scenario)
+    before_full, full, _ = run.log("A").partition("AOF file: No space left on device")
+    impacts = {event["impact"] for event in run.events("impact")}
+
+    assert run["exit"] == PASS
+    assert full
+    assert len(re.findall("Connection with replica .* lost", before_full)) >= 2
+    assert len(re.findall("Creating AOF base file.*on server start", run.log("B"))) == 2
+    assert "+sdown slave 10.77.0.3" in run.log("B.sentinel")
+    assert impacts == {"calls-failed", "carriers-lost", "connections-reset", "packets-dropped"}
+
+
+@pytest.mark.slow
+def test_two_servers_need_the_vote_of_a_third_sentinel(cli):
+    scenario = """
+        0s  expect role monitor monitor within 60s
+        +0s pause monitor
+        +0s kill minority
+        +0s expect no leader for 1P
+        +0s resume monitor
+        +0s expect leader B within 60s
+    """
+    run = cli.run("--set kinds=C=monitor --max-lost 1000 --timeouts short -- redis", scenario)
+
+    assert run["exit"] == PASS
+    assert run.events("read")[-1]["readers"] == ["B"]
+
+
+@pytest.mark.slow
+def test_a_switchover_loses_writes_and_needs_a_sentinel(cli):
+    without_sentinels = """
+        +0s crash-manager all
+        +0s call resign leader
+        +0s expect writes within 60s
+        +0s crash-server follower
+        +2s expect ready within 60s
+        +0s revive all
+    """
+    switchover = cli.read("assets/scenarios/systems/sentinel-switchover.ring")
+    run = cli.run("-- redis", switchover + without_sentinels)
+    story = cli.explain(run.trace, "-v")
+
+    assert run["exit"] == FAIL
+    assert run.has_failure("durability")
+    assert [event["met"] for event in run.events("expect")] == [True, True, False, True, True]
+    assert re.search("is done: the Sentinel on . has begun a failover", story)
+    assert re.search("fails with status 1: no Sentinel names . as the master", story)
+    assert story.count("'s manager starts again") == 3
