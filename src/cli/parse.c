@@ -399,7 +399,9 @@ static enum err take_item(struct options *self, const struct subcommand *command
     if (length == 0)
         return err_describe(info, ERR_USAGE,
                             "--set: expected NAME=VALUE (ringleader list settings)");
-    if (row == NULL || !row->is_setting)
+
+    /* The lease is an option, but is often changed together with the other timers. */
+    if (row == NULL || (!row->is_setting && row != option_of_setting(SETTING_LEASE)))
         return refuse_name(command, name, value, info);
     if (value == NULL && row->argument[0] != '\0')
         return err_describe(info, ERR_USAGE, "`%s` needs a value: --set %s=%s", name, name,

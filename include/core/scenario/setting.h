@@ -25,7 +25,8 @@
     X(HOP, AT(timers.hop_us), TIMER, "hop", 0, "DUR", "delay of a message on one hop, d")          \
     X(HEARTBEAT, AT(timers.heartbeat_us), TIMER, "heartbeat", 0, "DUR",                            \
       "time between heartbeats, H")                                                                \
-    X(LEASE, AT(timers.lease_us), TIMER, "lease", 0, "DUR", "length of a leader's lease, L")       \
+    X(LEASE, AT(timers.lease_us), TIMER, "lease", 0, "DUR",                                        \
+      "length of a leader's lease, L, or of your service's lock")                                  \
     X(VOTE_TIMEOUT, AT(timers.vote_timeout_us), TIMER, "vote-timeout", 0, "DUR",                   \
       "how long a vote stays valid, P")                                                            \
     X(PRE_VOTE_INTERVAL, AT(timers.pre_vote_interval_us), TIMER, "pre-vote-interval", 0, "DUR",    \
@@ -78,8 +79,8 @@ enum setting {
 
 /* The common settings that are rare, and have no option of their own. */
 #define SETTINGS_BEHIND_SET                                                                        \
-    ((SETTINGS_OF_ELECTION & ~(SETTING_BIT(QUORUM) | SETTING_BIT(BREAK))) | SETTING_BIT(HOP) |     \
-     SETTING_BIT(RING) | SETTING_BIT(LEADER_SENDS) | SETTING_BIT(VOTERS))
+    ((SETTINGS_OF_ELECTION & ~(SETTING_BIT(QUORUM) | SETTING_BIT(BREAK) | SETTING_BIT(LEASE))) |   \
+     SETTING_BIT(HOP) | SETTING_BIT(RING) | SETTING_BIT(LEADER_SENDS) | SETTING_BIT(VOTERS))
 
 /* Those that the built-in election has no use for: its nodes have letters and all vote, its leases
  * may never overlap, and its stability is always checked. */
@@ -213,7 +214,7 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
 /* Adds a line for each setting that is given, except shell commands. */
 void settings_print(const struct settings *self, struct text *out);
 
-/* Adds the options that repeat a run, but for its program: " --quorum majority --set lease=2s". */
+/* Adds the options that repeat a run, but for its program: " --quorum majority --set hop=2ms". */
 void settings_print_options(const struct settings *self, struct text *out);
 
 /* Reads one setting from the rest of a line, whose number in its file is `line`.  On failure it

@@ -15,6 +15,8 @@ struct subject_settings {
     const struct setting_info *rows;
     /* SETTING_BIT()s of the common settings and shared rows that it does not take. */
     uint64_t lacks;
+    /* Those of SETTINGS_OF_ELECTION that it takes, too. */
+    uint64_t shares;
     /* What it is and how to ask for it.  This completes "--OPTION is only for ...". */
     const char *usage;
 

@@ -134,7 +134,7 @@ const struct subcommand cmd_survey = {
     .options = { survey_options },
     .settings = SETTING_BIT(NODES) | SETTING_BIT(MAX_DOWNTIME) | SETTING_BIT(VOTERS) |
                 SETTING_BIT(OVERLAP) | SETTING_BIT(RECOVER) | SETTING_BIT(NAMES) |
-                SETTINGS_OF_SUBJECTS,
+                SETTING_BIT(LEASE) | SETTINGS_OF_SUBJECTS,
     .takes_program = true,
     .has_verdict = true,
     .main = survey_main,

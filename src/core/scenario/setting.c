@@ -75,7 +75,7 @@ uint64_t settings_taken_by(const struct subject *subject) {
     const struct setting_info *next = own->rows;
     uint64_t taken = ~SETTINGS_OF_SUBJECTS;
     if (!subject->has_known_rules)
-        taken &= ~SETTINGS_OF_ELECTION;
+        taken &= ~SETTINGS_OF_ELECTION | own->shares;
     if (!subject->runs_command)
         taken &= ~SETTINGS_OF_COMMANDS;
     if (subject->sends_packets)

@@ -413,8 +413,9 @@ static void explain_refusal(const struct subject *subject, const char *command, 
         owner_is_later |= *owner == subject;
 
     if ((SETTINGS_OF_ELECTION >> option & 1) != 0)
-        err_info_describe(why, "%s is a setting of the built-in election; the nodes run `%.300s`",
-                          word, command);
+        err_info_describe(why, "%s is a setting of the built-in election%s; the nodes run `%.300s`",
+                          word, option == SETTING_LEASE ? " or of a service with --store" : "",
+                          command);
     else if (!owner_is_later)
         err_info_describe(why, "%s is not for %s", word, usage_of(subject));
     else if ((SETTINGS_OF_COMMANDS >> option & 1) != 0)
@@ -494,7 +495,9 @@ static void drop_foreign(struct run_draft *draft, const struct subject *subject)
     all->quorum = QUORUM_NONE;
     all->broken = (struct rule_set){ 0 };
     all->timers =
-        (struct timers){ .hop_us = all->timers.hop_us, .drift_ppm = all->timers.drift_ppm };
+        (struct timers){ .hop_us = all->timers.hop_us,
+                         .drift_ppm = all->timers.drift_ppm,
+                         .lease_us = takes(subject, SETTING_LEASE) ? all->timers.lease_us : 0 };
 }
 
 /* Lets the subject complete the settings, and checks them.  Returns false after adding errors. */

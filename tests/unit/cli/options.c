@@ -146,7 +146,7 @@ static void repeated(const char *line, struct text *out) {
 }
 
 TEST(set_takes_several_settings_and_a_list_keeps_its_commas) {
-    STORY(repeated, "--set lease=2s,unsafe -n 3      => run --nodes 3 --set lease=2s --set unsafe\n"
+    STORY(repeated, "--set lease=2s,unsafe -n 3      => run --nodes 3 --lease 2s --set unsafe\n"
                     "--set=hop=2ms --set hop=2ms     => run --set hop=2ms\n"
                     "--set voters=A,B,hop=2ms        => run --set hop=2ms --set voters=A+B\n"
                     "--set kinds=C=witness,D=witness => run --set kinds=C=witness+D=witness\n");
@@ -164,13 +164,13 @@ TEST(a_second_value_never_replaces_the_first) {
 }
 
 TEST(a_name_is_either_an_option_or_a_setting) {
-    STORY(parse, "run x --lease 2s       => [...]`--lease`; did you mean `--set lease=2s`?\n"
+    STORY(parse, "run x --hop 2s         => [...]`--hop`; did you mean `--set hop=2s`?\n"
                  "run x --set nodes=3    => [...]setting `nodes`; did you mean `--nodes`?\n"
-                 "run x --set laese=2s   => [...]did you mean `--set lease=2s`?[...]\n"
+                 "run x --set dirft=2    => [...]did you mean `--set drift=2`?[...]\n"
                  "run x --set kills=1    => error: --set kills is for [...], not for `run`[...]\n"
                  "run x --set lease      => error: `lease` needs a value: --set lease=DUR\n"
                  "run x --set unsafe=no  => error: `unsafe` takes no value: --set unsafe\n"
-                 "run x --set lease=2    => error: --set lease: `2` needs a unit[...]\n"
+                 "run x --set hop=2      => error: --set hop: `2` needs a unit[...]\n"
                  "run x --set unsafe,    => error: --set: expected NAME=VALUE[...]\n"
                  "run x --quie           => error: unknown option `--quie`[...]\n");
 }
@@ -263,7 +263,7 @@ TEST(the_command_line_overrides_the_scenario_and_that_the_defaults) {
     STORY(run_with,
           "--seed 3 => 5 active seed 3 threads hop 1ms lease [...] drift 10000\n"
           "FILE     => 4 majority seed 11 sim hop 2ms lease 900ms drift 500 -wait-after-revive\n"
-          "FILE -n 3 --quorum none --seed 0 --engine threads --set hop=3ms --set lease=800ms --set "
+          "FILE -n 3 --quorum none --seed 0 --engine threads --set hop=3ms --lease 800ms --set "
           "drift=0 "
           "--break vote-timeout => 3 none seed 0 threads hop 3ms lease 800ms drift 0 "
           "-wait-after-revive "

@@ -9,9 +9,9 @@
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/setup.h"
 
-/* The defaults of -n and --set failover.  A service's lease is not known. */
+/* The defaults of -n and --lease. */
 #define SERVICE_COPIES SYSTEM_NODES
-#define SERVICE_FAILOVER_US (10 * US_PER_S)
+#define SERVICE_LEASE_US (10 * US_PER_S)
 
 struct system_file;
 

@@ -35,6 +35,8 @@ struct action_names {
 struct action_names action_names(const char *list);
 /* Has the list this name? */
 bool action_is_listed(const char *list, const char *name);
+/* Returns the action that a list such as "wipe=replace kill=rejoin" has for a fault, or "". */
+struct short_text action_for_fault(const char *list, const char *fault);
 /* Returns the action that a command calls in a real system, or NULL.  It lasts as the command. */
 const char *action_of(const struct command *command);
 

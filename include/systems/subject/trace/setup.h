@@ -92,9 +92,13 @@ struct system_setup {
     bool tells_settings;                              /* its file has the verb `settings` */
     char outside_client[4], lookup[4];                /* "yes" or "no" */
     int64_t failover_us;                              /* how long a failover takes, P */
+    bool is_failover_assumed; /* P is our default: neither the user nor the system has stated it */
+    int64_t lease_us;         /* --lease of a service */
     bool movable_clocks; /* the members are traced, so that `clock` works; a scenario implies it */
     /* The actions that may be given a target, and those that must. */
     char optional_target[ACTION_LIST_BYTES], required_target[ACTION_LIST_BYTES];
+    /* What an operator does before and after a fault of `survey`; see action_for_fault(). */
+    char preparations[ACTION_LIST_BYTES], procedures[ACTION_LIST_BYTES];
     bool moves_first_leader; /* if the first member leads, a switchover is part of the start */
     char log_folder[LOG_FOLDER_BYTES]; /* keeps the nodes' logs; absolute or "" */
 };

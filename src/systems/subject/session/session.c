@@ -115,7 +115,11 @@ static void complete_system(struct run_draft *draft) {
     enum setting blamed = SETTING_PROGRAM;
     struct err_info info;
 
-    const struct system_setup *setup = system_setup(&draft->settings);
+    /* A lease in a built-in scenario is meant for the built-in election. */
+    struct system_setup *setup = system_setup(&draft->settings);
+    const bool is_built_in = draft->scenario != NULL && draft->scenario->is_built_in;
+    setup->lease_us = (is_built_in ? draft->options : &draft->settings)->timers.lease_us;
+
     enum err err = systems_complete(&draft->settings, &blamed, &info);
     if (err == ERR_NONE && setup->moves_first_leader &&
         !action_is_listed(setup->actions, VERB_RESIGN)) {

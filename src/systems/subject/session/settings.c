@@ -111,8 +111,8 @@ static const struct setting_info rows[] = {
                         "how long a real system may take to fail over (P in scenarios)",
                         VALUE_TIMER, OWN(failover_us), .heading = HEADING_SYSTEM },
     [ROW(PATIENCE)] = { "patience", "DUR",
-                        "how long to wait for a real system to start, to have a single leader or "
-                        "to be read back",
+                        "how long to wait for a real system to start, fail over, recover or "
+                        "be read back",
                         VALUE_TIMER, SETTING_MEMBER(programs.patience_us),
                         .heading = HEADING_SYSTEM },
     [ROW(MOVABLE_CLOCKS)] = { "movable-clocks", "",
@@ -209,9 +209,11 @@ static void add_default(enum setting setting, bool is_replaced, struct text *out
             short_duration(SYSTEM_OVERLAP_US).data, short_duration(WORK_OVERLAP_US).data);
         break;
     case SETTING_FAILOVER:
-        text_addf(out, ": as its file says, or else %s; for a service %s and twice --every",
-                  short_duration(SYSTEM_FAILOVER_US).data,
-                  short_duration(SERVICE_FAILOVER_US).data);
+        text_addf(out, ": as its file says, or else %s; for a service --lease and twice --every",
+                  short_duration(SYSTEM_FAILOVER_US).data);
+        break;
+    case SETTING_LEASE:
+        text_addf(out, "; for a service %s", short_duration(SERVICE_LEASE_US).data);
         break;
     case SETTING_STORE_NODES:
         text_add(out, ": one server, or as many as a system needs");
@@ -236,9 +238,10 @@ static void add_default(enum setting setting, bool is_replaced, struct text *out
 
 /* ---- the two subjects ---- */
 
-/* `nodes` counts only the copies of a service. */
-static void leave_out_store(struct settings *settings) {
+/* `nodes` counts only the copies of a service, and the timers of a header are only units. */
+static void restore_service_settings(struct settings *settings) {
     settings->nodes -= system_setup(settings)->store_nodes;
+    settings->timers.lease_us = system_setup(settings)->lease_us;
 }
 
 /* A trace lacks the application's command, without which its pattern would be the nodes'. */
@@ -263,7 +266,8 @@ const struct subject_settings service_settings = {
     .lacks = SETTING_BIT(STATE) | SETTING_BIT(OUTSIDE_CLIENT) | SETTING_BIT(LOOKUP) |
              SETTING_BIT(MAX_STALE) | SETTING_BIT(VOTERS) | SETTING_BIT(SWITCHOVER_FIRST) |
              SETTINGS_OF_SHAPE | SETTINGS_OF_APPS,
+    .shares = SETTING_BIT(LEASE),
     .usage =
         "a service with a lock: --store STORE --works REGEX -- SERVICE (ringleader help locks)",
-    .of_run = leave_out_store,
+    .of_run = restore_service_settings,
 };

@@ -12,6 +12,7 @@
 #include "systems/subject/session/system_file.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/commands.h"
+#include "systems/subject/scenario/faults.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/setup.h"
 
@@ -89,6 +90,41 @@ static enum err read_targets(const struct system_file *file, struct programs *pr
     return err;
 }
 
+static bool is_surveyed(const char *fault) {
+    for (const struct fault_form *form = sandbox_faults; form->name != NULL; form++) {
+        if (form->survey != NULL && text_equal(form->name, fault))
+            return true;
+    }
+
+    return false;
+}
+
+/* Reads a line of FAULT=ACTION pairs into list[0, ACTION_LIST_BYTES). */
+static enum err read_procedures(const struct system_file *file, const char *key,
+                                const struct system_setup *setup, char *list,
+                                struct err_info *info) {
+    struct text out = text_in(list, ACTION_LIST_BYTES);
+    text_add(&out, system_file_value(file, key).data);
+    if (out.cut)
+        return refuse(file, key, "the line is too long", info);
+
+    for (const char *at = list + strspn(list, " "); *at != '\0'; at += strspn(at, " ")) {
+        const struct short_text fault = short_format("%.*s", (int)strcspn(at, "= "), at);
+        const struct short_text action = action_for_fault(at, fault.data);
+        if (!is_surveyed(fault.data))
+            return refuse(file, key, text_temp("`survey` has no fault `%s`", fault.data), info);
+        if (!action_is_listed(setup->actions, action.data) ||
+            action_is_listed(setup->required_target, action.data))
+            return refuse(
+                file, key,
+                text_temp("expected %s=ACTION, with an action that needs no target", fault.data),
+                info);
+        at += strcspn(at, " ");
+    }
+
+    return ERR_NONE;
+}
+
 /* Reads the text by which a component's processes are known. */
 static enum err read_component(const struct system_file *file, enum component which,
                                struct programs *programs, struct err_info *info) {
@@ -113,6 +149,10 @@ enum err system_verbs_read(const struct system_file *file, struct programs *prog
         err = read_names(file, "actions", setup->actions, info);
     if (err == ERR_NONE)
         err = read_targets(file, programs, info);
+    if (err == ERR_NONE)
+        err = read_procedures(file, "preparations", setup, setup->preparations, info);
+    if (err == ERR_NONE)
+        err = read_procedures(file, "procedures", setup, setup->procedures, info);
     if (err != ERR_NONE)
         return err;
 

@@ -370,7 +370,8 @@ static void take_defaults(struct programs *programs, struct programs own) {
 
     if (programs_are_service(programs)) {
         /* A store of several nodes adds its own failover to that of the service. */
-        failover_us = SERVICE_FAILOVER_US + (setup->store_nodes > 1 ? failover_us : 0);
+        failover_us = (setup->lease_us > 0 ? setup->lease_us : SERVICE_LEASE_US) +
+                      (setup->store_nodes > 1 ? failover_us : 0);
         setup->store_has_many_leaders = programs_have_many_leaders(&own);
     } else if (set_is_empty(programs->voters)) {
         programs->voters = own.voters;
@@ -378,6 +379,7 @@ static void take_defaults(struct programs *programs, struct programs own) {
 
     if (setup->failover_us == 0)
         setup->failover_us = failover_us + 2 * setup->every_us;
+    setup->failover_us = time_max(setup->failover_us, setup->lease_us);
     if (programs->overlap_us == 0)
         programs->overlap_us = programs_print_work(programs) ? WORK_OVERLAP_US : own.overlap_us;
 
@@ -422,9 +424,16 @@ enum err systems_complete(struct settings *settings, enum setting *blamed, struc
         err = check_file(&file, settings, info);
     if (err == ERR_NONE)
         err = choose_clients(&file, settings, info);
-    if (err == ERR_NONE)
-        take_defaults(programs, own.programs);
-    return err;
+    if (err != ERR_NONE)
+        return err;
+
+    struct system_setup *setup = programs_setup(programs);
+    const bool is_stated = programs_are_service(programs)
+                               ? setup->lease_us > 0
+                               : system_file_value(&file, "failover").data[0] != '\0';
+    setup->is_failover_assumed = setup->failover_us == 0 && !is_stated;
+    take_defaults(programs, own.programs);
+    return ERR_NONE;
 }
 
 /* ---- its options ------------------------------------------------------------------------ */

@@ -31,6 +31,18 @@ bool action_is_listed(const char *list, const char *name) {
     return false;
 }
 
+struct short_text action_for_fault(const char *list, const char *fault) {
+    const size_t length = strlen(fault);
+    for (const char *at = list; *at != '\0'; at += strspn(at, " ")) {
+        const size_t item_length = strcspn(at, " ");
+        if (text_starts(at, fault) && at[length] == '=')
+            return short_format("%.*s", (int)(item_length - length - 1), at + length + 1);
+        at += item_length;
+    }
+
+    return short_format("%s", "");
+}
+
 const char *action_of(const struct command *command) {
     if (command->kind == COMMAND_RESIGN)
         return VERB_RESIGN;
