@@ -38,6 +38,7 @@ struct run_spec {
     int64_t for_us;           /* it lasts at least so long; TIME_NEVER: until run_end() */
     bool settles;             /* at its end it waits for a single leader */
     bool observes_last_fault; /* see observation.h; false if the caller times the end itself */
+    bool skips_member_check;  /* the caller checks the health of a real system's members itself */
     uint32_t speed_permille;  /* of the cluster's clock */
     uint64_t required;        /* the properties that must be checked, as for unjudged_any() */
     bool wants_account;       /* see struct run_account */

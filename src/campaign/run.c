@@ -257,6 +257,7 @@ static enum err open_session(struct session *session, const struct run_spec *spe
                                              .scenario = spec->scenario,
                                              .for_us = spec->for_us,
                                              .settles = spec->settles,
+                                             .skips_member_check = spec->skips_member_check,
                                              .observes_last_fault = spec->observes_last_fault };
     if (session_open(session, &options) != ERR_NONE)
         return session->err;

@@ -126,7 +126,8 @@ static bool is_routine(const struct event *event, const struct timers *timers) {
         return (event->write_number - 1) % writes_per_line(timers) != 0;
     if (kind == EVENT_ERROR)
         return true; /* its violation is printed */
-    if (kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_TIME))
+    if (kind == EVENT_COMMAND &&
+        (command_is_note(&event->command, NOTE_TIME) || command_has(&event->command, IS_IMPLICIT)))
         return true;
     if (kind == EVENT_RELEASE || kind == EVENT_STORE)
         return true;

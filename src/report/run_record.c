@@ -369,7 +369,8 @@ static void take_role(struct run_record *self, const struct event *event) {
 
 static void take_event(struct run_record *self, const struct event *event,
                        const struct roles *roles) {
-    if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_TIME))
+    if (event->kind == EVENT_COMMAND &&
+        (command_is_note(&event->command, NOTE_TIME) || command_has(&event->command, IS_IMPLICIT)))
         return;
 
     switch (event->kind) {

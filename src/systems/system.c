@@ -87,10 +87,10 @@ static struct system *system_of(struct ring *ring) {
 }
 
 /* Is there space in this step for the events of one more frame, line or tick?
- * A tick emits most: those of the clients, and a few (8 at most) of its own. */
+ * A tick emits most: those of the clients and the comparison, and a few (8 at most) of its own. */
 _Static_assert((int)SERVICE_EVENTS_MAX <= (int)CLIENTS_EVENTS_MAX, "a service emits no more");
 static bool has_event_space(const struct system *self) {
-    return self->base.step_events + CLIENTS_EVENTS_MAX + 8 <= CLUSTER_STEP_EVENTS;
+    return self->base.step_events + CLIENTS_EVENTS_MAX + NODES_MAX + 8 <= CLUSTER_STEP_EVENTS;
 }
 
 /* Ends the run, unless `err` is ERR_NONE or it has ended already. */
@@ -121,6 +121,9 @@ static void on_state(struct system *self, uint8_t id, const char *text) {
     struct state_line line;
     if (!state_line_parse(&self->host, id, text, &line))
         return;
+
+    if (!text_equal(state_line_role(&line), self->host.node[id].reported.role))
+        workload_role_changes(&self->workload, id);
 
     const bool is_of_store = set_has(self->service.store, id);
     self->names_leaders |= line.has_leader && !is_of_store;
@@ -279,6 +282,7 @@ static void tick(struct system *self) {
     note_time_of_day(self);
     tick_actions(self);
     workload_report(&self->workload);
+    workload_compare(&self->workload);
 
     const bool was_ready = self->startup.is_ready;
     break_off(self, startup_tick(&self->startup, &info), &info);
@@ -640,7 +644,8 @@ static void read_leaders_apart(struct system *self) {
 }
 
 /* Is called for each command, without the lock.  It kills or revives members.  Any command but a
- * note or a search counts as a fault, after which the clients read their numbers back. */
+ * note, a search or a comparison counts as a fault, after which the clients read their numbers
+ * back. */
 static void change_lives(struct ring *ring, const struct command *command) {
     struct system *self = system_of(ring);
     struct node_set revived = SET_EMPTY;
@@ -659,7 +664,7 @@ static void change_lives(struct ring *ring, const struct command *command) {
 
     if (command_is_note(command, NOTE_GAVE_UP))
         read_leaders_apart(self);
-    if (command->kind == COMMAND_NOTE ||
+    if (command->kind == COMMAND_NOTE || command_compares_members(command) ||
         system_command_kind(command) == SYSTEM_COMMAND_SEARCH_LOG ||
         !cluster_begin_step(&self->base))
         return;
@@ -690,6 +695,8 @@ static void own_command(struct ring *ring, const struct command *command) {
         network_reset(&system_of(ring)->network, command->from, command->to);
     else if (command_changes_rules(command))
         follow_links(ring, command);
+    else if (command_compares_members(command))
+        workload_request_comparison(&system_of(ring)->workload);
 }
 
 static void deliver(struct ring *ring, uint8_t id, const struct frame *frame) {

@@ -33,6 +33,8 @@ struct subject_judge {
     /* Returns the span of time in which a busy machine could have caused this violation.  It is
      * empty if the violation is certain. */
     struct timed_failure (*span)(const struct monitor *monitor, const struct event *violation);
+    /* Does the present outage have a cause that machine load cannot explain? */
+    bool (*is_outage_certain)(const struct state *state);
 
     /* ---- at its end ---- */
 

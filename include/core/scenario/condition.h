@@ -163,11 +163,18 @@ struct condition_watch {
     int64_t outages_from_us; /* nor do outages before this */
     struct outage outage;    /* the longest that has ended */
     bool has_requested;      /* a measurement of the subject's meter */
-    OWN_ROOM(128);           /* for the subject's own conditions */
+    bool checks_health;      /* `ready` has asked the subject to check the nodes */
+    char expected_role[NODES_MAX]
+                      [EVENT_WORD_BYTES]; /* by the last `expect role` with an own word */
+    OWN_ROOM(128);                        /* for the subject's own conditions */
 };
 
 /* Starts a watch; only what happens from now on counts. */
 void condition_watch(struct condition_watch *self, const struct state *state);
+
+/* Returns the nodes that have a role such as `exited`, just as an `expect role` has asked. */
+struct node_set condition_in_expected_role(const struct condition_watch *self,
+                                           const struct state *state);
 
 /* From now on only outages, or their parts, after from_us count. */
 void condition_forget_outages(struct condition_watch *self, int64_t from_us);

@@ -8,6 +8,9 @@
 #include "core/base/text.h"
 #include "core/trace/state.h"
 
+/* Returns why a node is not ready, in words that can follow "A is", or NULL if it is ready.  They
+ * may be part of *state. */
+const char *recovery_unready_reason(const struct state *state, uint8_t node, int64_t now_us);
 /* Is each of these nodes ready?  *again_us is lowered to when time alone may change the answer. */
 bool recovery_is_ready(const struct state *state, struct node_set who, int64_t now_us,
                        int64_t *again_us);

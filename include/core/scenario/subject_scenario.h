@@ -88,6 +88,19 @@ struct condition_meter {
     bool replaces_outages;
 };
 
+/* For a subject whose nodes need more than a role to be `ready`.  It has all of these. */
+struct condition_health {
+    /* Returns true if the command in *out has to be given to check the nodes. */
+    bool (*request)(const struct state *state, struct command *out);
+    /* Returns those of `who` that no check since since_us shows to be healthy. */
+    struct node_set (*unhealthy)(const struct state *state, struct node_set who, int64_t since_us,
+                                 int64_t now_us);
+    /* Adds why a node is among those. */
+    void (*describe)(const struct state *state, uint8_t node, int64_t now_us, struct text *out);
+    /* Returns the nodes whose bad health machine load cannot explain. */
+    struct node_set (*broken)(const struct state *state, int64_t now_us);
+};
+
 struct subject_scenario {
     /* ---- which statements it has ---- */
 
@@ -121,6 +134,7 @@ struct subject_scenario {
     void (*begin_watch)(struct condition_watch *watch, const struct state *state);
     /* Returns the meter of this run; never NULL. */
     const struct condition_meter *(*meter)(const struct state *state);
+    const struct condition_health *health;
 };
 
 /* Returns this part of a subject, or an empty one. */

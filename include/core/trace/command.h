@@ -41,6 +41,7 @@ enum command_trait {
     HAS_PEERS = 1 << 4,       /* its `target` is any number of nodes */
     ENDS_FAULT = 1 << 5,      /* it ends a fault, whatever its arguments */
     NEEDS_LIVE_NODE = 1 << 6, /* it does nothing to a node that is down */
+    IS_IMPLICIT = 1 << 7,     /* a run gives it by itself, so reports and saved scenarios omit it */
 };
 
 /* symbol, word, shape, traits, syntax, help */

@@ -32,6 +32,7 @@ struct session_options {
     int64_t for_us;           /* run at least this long */
     bool settles;             /* at its end, wait for a single leader if it has had a start-up */
     bool observes_last_fault; /* see session_observed_us() */
+    bool skips_member_check;  /* see struct unfinished */
 };
 
 struct session {
@@ -54,6 +55,7 @@ struct session {
     bool recorded;       /* events are numbered and judged already */
     bool settles;
     bool observes_last_fault;
+    bool skips_member_check;
     struct observation observation;
     /* The subject's last command, from when it is submitted until its event; else NULL. */
     const struct command_info *awaited_command;

@@ -39,6 +39,9 @@ struct unfinished {
     const char *result; /* of that command, or NULL if none is missing */
     bool needs_leader;  /* for that result */
     int64_t asked_us;   /* when it was last given, or TIME_NEVER */
+
+    /* Another, which starts the final check of the nodes that it names; or NULL. */
+    const struct command_info *member_check;
 };
 
 /* The folder in which the nodes keep their logs. */

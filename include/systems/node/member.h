@@ -13,7 +13,7 @@
     "real systems need Linux, which gives each node a network of its own: on macOS run "           \
     "ringleader in a Linux virtual machine"
 
-enum member_job { JOB_START, JOB_STATE, JOB_WRITE, JOB_READ, JOB_LOOKUP, JOB_COUNT };
+enum member_job { JOB_START, JOB_STATE, JOB_WRITE, JOB_READ, JOB_LOOKUP, JOB_REPLICA, JOB_COUNT };
 
 /* Makes the sandbox that the environment describes, and forks its first process.  Exits with the
  * service's status.  If it cannot start, its last line on stderr says why. */

@@ -90,7 +90,7 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "voters": " ".join(system.voters),
         "leaders": system.has_many_leaders and "many",
         "durable-terms": not system.has_durable_terms and "no",
-        "failover": f"{min(math.ceil(system.failover_s()), _LONGEST_FAILOVER_S)}s",
+        "failover": system.defines("failover_s") and f"{min(math.ceil(system.failover_s()), _LONGEST_FAILOVER_S)}s",
         "detector": system.detector,
         "detector-timeout": system.detector_timeout,
         "overlap": system.overlap_s and _duration(system.overlap_s),

@@ -34,6 +34,11 @@ _EXITED = Mark("server-exited", RUN_DIR)
 _REPLACED = Mark("server-replaced", RUN_DIR)
 _STOPPED = Mark("server-stopped", RUN_DIR)  # ringleader sets it from `stop-server` to `revive`
 _PID_FILE = RUN_DIR / "server.pid"
+_EXIT_FILE = RUN_DIR / "server.exit"
+
+# How servers mark the line that explains an exit, the most telling first.
+_FATAL_PATTERNS = (r'(?i:\b(fatal|panic|critical)[]:" ])| C \| |"s":"F"|\[FTL]', r'(?i)\berror[]:" ]')
+_LOG_TAIL_BYTES = 64 * 1024
 
 
 def output(*command: str | Path, reason: str = "", **keywords: Any) -> str:
@@ -85,6 +90,29 @@ def _exit_status(process: Process) -> int:
     return status if status >= 0 else 128 - status
 
 
+def _log_size() -> int:
+    return os.fstat(sys.stderr.fileno()).st_size
+
+
+def _log_since(offset: int) -> str:
+    """Returns the end of the node's log, or nothing if that is not a file."""
+    if _log_size() <= offset:
+        return ""
+    with Path("/proc/self/fd/2").open("rb") as file:
+        file.seek(max(offset, _log_size() - _LOG_TAIL_BYTES))
+        return file.read().decode(errors="replace")
+
+
+def fatal_line(text: str) -> str:
+    """Returns the line of a log that best explains why its server has exited."""
+    lines = [line for line in text.splitlines() if re.match(r"(?!client: )\S+ ", line)][-50:]
+    found = (line for mark in _FATAL_PATTERNS for line in lines[::-1] if re.search(mark, line))
+    line = next(found, lines[-1] if lines else "")
+
+    # A structured line begins with fields that would crowd out its message.
+    return ": ".join(re.findall(r'"(?:msg|error)":"((?:[^"\\]|\\.)*)"', line)) or line
+
+
 def _disk_works() -> bool:
     path = NODE_DIR / ".probe"
     try:
@@ -131,12 +159,16 @@ class Server:
                 wait_until(lambda: not _REPLACED)
                 return 0
 
+            log_offset = _log_size()
             status = self._run_once()
             if not self._is_stopping and not WAS_READY:
                 self._raise_refusal()
             if self._is_stopping or not WAS_READY or not _disk_works():
                 return status
 
+            was_told_to = status in (0, 128 + signal.SIGKILL, 128 + signal.SIGTERM)
+            reason = "" if was_told_to else fatal_line(attempt(_log_since, log_offset) or "")
+            write_lines(_EXIT_FILE, [f"exited status={status} {reason}"])
             log(f"The server has exited with {status}.")
             _EXITED.set()
             restarts = RESTART_RULES[self.restart](status) and status not in self.final_statuses
@@ -192,6 +224,11 @@ class Server:
 def has_exited() -> bool:
     """Tells whether this node's Server is down, and run_manager() has not replaced it."""
     return bool(_EXITED) and not _REPLACED
+
+
+def exit_report() -> str | None:
+    """Returns the line for the verb `state` if has_exited(), with the status and the reason."""
+    return _EXIT_FILE.read_text().strip() if has_exited() else None
 
 
 def server_pid() -> int:

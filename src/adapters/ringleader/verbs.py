@@ -15,7 +15,7 @@ from ringleader import description
 from ringleader.client import Client
 from ringleader.errors import Failed, Refused, UsageError, attempt, failures, reason_of
 from ringleader.node import KIND, NODE, SPARE, WAS_READY, Mark, log
-from ringleader.process import has_exited
+from ringleader.process import exit_report
 
 if TYPE_CHECKING:
     from ringleader.system import System
@@ -38,7 +38,7 @@ def report_roles(role: Callable[[], object], can_fail_over: Callable[[], bool]) 
             has_answered = True
             WAS_READY.set()
 
-        print(line or ("exited" if has_exited() else "unknown" if has_answered else "starting"))
+        print(line or exit_report() or ("unknown" if has_answered else "starting"))
         time.sleep(0.2)
 
 

@@ -94,7 +94,7 @@ static void put_recovery(struct script_writer *self, int after_tenths) {
 }
 
 /* Ends an episode.  A node that has returned can do harm at once, or only when it has rejoined.
- * One that never rejoins fails nothing, as long as the others serve. */
+ * One that never rejoins ends the run, and is left to the final check of the members. */
 static void put_checks(struct script_writer *self) {
     put_recovery(self, TENTHS_PER_P);
     put(self, 0, "wait ready");

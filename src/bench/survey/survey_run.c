@@ -212,6 +212,7 @@ static void play_system(struct survey_observer *self) {
     struct run_spec spec = self->job->spec;
     spec.scenario = &self->scenario;
     spec.settles = true;
+    spec.skips_member_check = true;
 
     survey_script_of_row(self->row, &self->scenario);
     run_play(&spec, &observer, &self->job->result);

@@ -20,6 +20,7 @@
 #include "core/trace/property.h"
 #include "runtime/session/session.h"
 #include "systems/subject/judge/properties.h"
+#include "systems/subject/trace/action.h"
 #include "systems/subject/trace/setup.h"
 
 #define LOOK_US (20 * US_PER_MS) /* for the end of an episode, which has no event */
@@ -95,6 +96,33 @@ static int64_t steer(void *context, struct run *run) {
     return session->now_us + LOOK_US;
 }
 
+/* Does the system declare that a member needs an operator after such a fault? */
+static bool has_procedure(const struct trace_header *header, enum fault_family family) {
+    const struct fault_form *form;
+    for (int i = 0; (form = fault_form_at(header->subject, i)) != NULL; i++) {
+        if (action_for_fault(system_setup(header)->procedures, form->name).data[0] == '\0')
+            continue;
+        if (fault_form_named(header->subject, form->like != NULL ? form->like : form->name)
+                ->family == family)
+            return true;
+    }
+
+    return false;
+}
+
+/* No procedure runs here, so a member may then rightly stay out.  A system without a file cannot
+ * declare any. */
+static bool may_need_operator(const struct schedule *schedule, const struct trace_header *header) {
+    for (int i = 0; i < schedule->count; i++) {
+        const struct fault_form *form = schedule->fault[i].form;
+        if (header_is_own_system(header) ? form_has(form, TRAIT_DAMAGES)
+                                         : has_procedure(header, form->family))
+            return true;
+    }
+
+    return false;
+}
+
 void cluster_trial_play(struct cluster_trial *trial, const struct run_spec *spec,
                         struct run_result *out) {
     struct trial_watch *self = calloc(1, sizeof *self);
@@ -110,6 +138,7 @@ void cluster_trial_play(struct cluster_trial *trial, const struct run_spec *spec
 
     struct run_spec scripted = *spec;
     scripted.scenario = &self->scenario;
+    scripted.skips_member_check = may_need_operator(&trial->schedule, &spec->header);
     run_play(&scripted, &(struct run_observer){ self, .after = follow_commands, .steer = steer },
              out);
 

@@ -67,6 +67,14 @@ static struct timed_failure span_of(const struct monitor *monitor, const struct 
     };
 }
 
+static bool is_certain(const struct monitor *monitor, const struct timed_failure *timed) {
+    const struct subject_judge *judges = subject_judge_of(monitor->state.subject);
+    if (monitor->header.engine != ENGINE_THREADS || timed->miss.from_us >= timed->miss.until_us)
+        return true;
+    return timed->overdue == OVERDUE_OUTAGE && judges->is_outage_certain != NULL &&
+           judges->is_outage_certain(&monitor->state);
+}
+
 /* ---- for how long the trouble goes on ---- */
 
 /* Returns until when the outage that there was at at_us has lasted by now_us, or TIME_PAST. */
@@ -164,7 +172,7 @@ void judge_busy_fail(struct monitor *monitor, const struct event *event,
                      const struct main_failure *failure) {
     struct judge_busy *self = &monitor->busy;
     struct timed_failure timed = span_of(monitor, event);
-    if (monitor->header.engine != ENGINE_THREADS || timed.miss.from_us >= timed.miss.until_us) {
+    if (is_certain(monitor, &timed)) {
         keep_main(&self->certain, failure);
         return;
     }

@@ -387,12 +387,18 @@ void condition_next(struct condition_watch *self) {
     self->again_us = TIME_NEVER;
     self->begun_us = TIME_NEVER;
     self->has_requested = false;
+    self->checks_health = false;
 }
 
 static const struct condition_meter *meter_of(const struct state *state) {
     static const struct condition_meter empty;
     const struct subject_scenario *part = subject_scenario_of(state->subject);
     return part->meter != NULL ? part->meter(state) : &empty;
+}
+
+/* Returns NULL if roles say all about the nodes' health. */
+static const struct condition_health *health_checks(const struct state *state) {
+    return subject_scenario_of(state->subject)->health;
 }
 
 void condition_event(struct condition_watch *self, const struct state *state) {
@@ -473,11 +479,35 @@ bool condition_prepare(struct condition_watch *self, const struct condition *con
         return judge_of(condition)->prepare(&query, self, out);
     }
 
+    self->checks_health = condition->kind == CONDITION_READY && health_checks(state) != NULL;
+    if (self->checks_health)
+        return health_checks(state)->request(state, out);
+
     const struct condition_meter *meter = meter_of(state);
     const bool is_metered =
         condition->kind == CONDITION_OUTAGE || condition->kind == CONDITION_UNSPLIT;
     self->has_requested = is_metered && meter->request != NULL && meter->request(state, out);
     return self->has_requested;
+}
+
+static void note_expected_role(struct condition_watch *self, struct node_set who,
+                               const char *role) {
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (set_has(who, node))
+            text_copy(self->expected_role[node], sizeof self->expected_role[node], role);
+    }
+}
+
+struct node_set condition_in_expected_role(const struct condition_watch *self,
+                                           const struct state *state) {
+    struct node_set found = SET_EMPTY;
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        const char *role = self->expected_role[node];
+        if (role[0] != '\0' && text_equal(role, state->node[node].role_name))
+            found = set_with(found, node);
+    }
+
+    return found;
 }
 
 void condition_decided(struct condition_watch *self, const struct condition *condition,
@@ -486,6 +516,8 @@ void condition_decided(struct condition_watch *self, const struct condition *con
     self->has_requested = false;
     if (condition->kind == CONDITION_OUTAGE)
         condition_forget_outages(self, now_us);
+    if (condition->kind == CONDITION_ROLE)
+        note_expected_role(self, resolve(condition, WHO, self, state, now_us), condition->own_role);
 
     if (judge_of(condition)->decided != NULL) {
         const struct condition_query query = query_of(condition, self, state, now_us);
@@ -756,6 +788,13 @@ static int64_t due_us(const struct condition *self, const struct condition_watch
     return time_max(watch->since_us, time_min(fresh_us, watch->begun_us + span_us));
 }
 
+/* Returns the nodes of a `ready` that fail the subject's check.  Requires watch->checks_health. */
+static struct node_set unhealthy(const struct condition *self, const struct condition_watch *watch,
+                                 const struct state *state, int64_t now_us) {
+    return health_checks(state)->unhealthy(state, resolve(self, WHO, watch, state, now_us),
+                                           watch->begun_us, now_us);
+}
+
 int64_t condition_look(struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us) {
     anchor_settle(&self->anchor, &condition->words, state, now_us);
@@ -785,6 +824,9 @@ int64_t condition_look(struct condition_watch *self, const struct condition *con
             true_us = due_us(condition, self, state, now_us);
     }
 
+    /* The subject's check takes time, so with `for` it need only have passed by the end. */
+    if (true_us <= now_us && self->checks_health)
+        return set_is_empty(unhealthy(condition, self, state, now_us)) ? now_us : TIME_NEVER;
     if (true_us <= now_us)
         return true_us;
 
@@ -831,6 +873,22 @@ static bool leads_in_minority(const struct state *state, struct node_set nodes, 
     return false;
 }
 
+/* Does the condition need a node that would not have recovered on a faster machine either? */
+static bool needs_broken_node(const struct condition *self, const struct condition_watch *watch,
+                              const struct state *state, int64_t now_us) {
+    if (health_checks(state) == NULL)
+        return false;
+
+    const struct node_set broken = health_checks(state)->broken(state, now_us);
+    const struct node_set named = set_and(resolve(self, WHO, watch, state, now_us),
+                                          resolve(self, AMONG, watch, state, now_us));
+    const bool has_broken = !set_is_empty(set_and(named, broken));
+    if (self->kind == CONDITION_LEADER)
+        return has_broken && set_is_empty(set_minus(named, broken));
+    return has_broken && (self->kind == CONDITION_READY || self->kind == CONDITION_ROLE ||
+                          self->kind == CONDITION_AGREEMENT);
+}
+
 struct condition_span condition_failed_span(const struct condition *self,
                                             const struct condition_watch *watch,
                                             const struct state *state, int64_t from_us,
@@ -838,7 +896,8 @@ struct condition_span condition_failed_span(const struct condition *self,
     const struct condition_span timeless = { .lacks_leader = false };
     const bool lacks_leader = self->kind == CONDITION_NONE || condition_has(self, NEEDS_LEADER);
     const enum condition_outlook outlook = own_outlook(self, watch, state, now_us);
-    if (outlook == OUTLOOK_FAILING || outlook == OUTLOOK_LOST)
+    if (outlook == OUTLOOK_FAILING || outlook == OUTLOOK_LOST ||
+        needs_broken_node(self, watch, state, now_us))
         return timeless;
     if (self->kind == CONDITION_UNSPLIT && condition_is_lost(watch, self, state, now_us))
         return timeless;
@@ -905,6 +964,17 @@ static void explain_leader(const struct condition *self, const struct condition_
             node_name(old));
 }
 
+static void add_unhealthy(const struct state *state, struct node_set nodes, int64_t now_us,
+                          struct text *out) {
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (!set_has(nodes, node))
+            continue;
+
+        text_add(out, "; ");
+        health_checks(state)->describe(state, node, now_us, out);
+    }
+}
+
 /* Does the condition have a list of nodes that is empty, like `others` before the first leader? */
 static bool means_nobody(struct node_set who, struct node_set among) {
     return set_is_empty(who) || set_is_empty(among);
@@ -948,7 +1018,9 @@ void condition_explain(const struct condition *self, const struct condition_watc
     if (self->kind == CONDITION_LEADER)
         explain_leader(self, watch, state, now_us, out);
 
-    if (self->kind == CONDITION_READY)
+    if (self->kind == CONDITION_READY && watch->checks_health)
+        add_unhealthy(state, unhealthy(self, watch, state, now_us), now_us, out);
+    else if (self->kind == CONDITION_READY)
         recovery_add_unready(state, who, now_us, out);
     if (judge->explain != NULL && !means_nobody(who, among))
         judge->explain(&query, watch, out);

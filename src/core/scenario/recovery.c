@@ -27,9 +27,7 @@ static const char *lack_of_follower(const struct state *state, uint8_t node, int
     return NULL;
 }
 
-/* Returns why a node is not ready, in words that can follow "A is", or NULL if it is ready.  They
- * may be part of *state. */
-static const char *lack_of(const struct state *state, uint8_t node, int64_t now_us) {
+const char *recovery_unready_reason(const struct state *state, uint8_t node, int64_t now_us) {
     const enum node_status status = state_status(state, node, now_us);
     const char *role = state->node[node].role_name;
     if (status != STATUS_LEADER && status != STATUS_FOLLOWER)
@@ -55,7 +53,7 @@ bool recovery_is_ready(const struct state *state, struct node_set who, int64_t n
                        int64_t *again_us) {
     bool is_ready = !set_is_empty(who);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (!set_has(who, node) || lack_of(state, node, now_us) == NULL)
+        if (!set_has(who, node) || recovery_unready_reason(state, node, now_us) == NULL)
             continue;
 
         is_ready = false;
@@ -69,7 +67,7 @@ bool recovery_is_ready(const struct state *state, struct node_set who, int64_t n
 void recovery_add_unready(const struct state *state, struct node_set who, int64_t now_us,
                           struct text *out) {
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        const char *lack = set_has(who, node) ? lack_of(state, node, now_us) : NULL;
+        const char *lack = set_has(who, node) ? recovery_unready_reason(state, node, now_us) : NULL;
         if (lack != NULL)
             text_addf(out, "; %s is %s", node_name(node), lack);
     }

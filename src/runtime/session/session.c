@@ -279,6 +279,25 @@ static bool has_explicit_end(const struct session *self) {
     return self->scenario != NULL && scenario_has_end(self->scenario, self->header.subject);
 }
 
+static void submit_own(struct session *self, const struct command_info *info, struct node_set who) {
+    const struct command command = { .kind = COMMAND_OWN, .own_info = info, .who = who };
+    self->awaited_command = info;
+    engine_submit(&self->engine, &command, 1);
+}
+
+static void submit_last_commands(struct session *self) {
+    const struct state *state = &self->monitor.state;
+    const struct unfinished unfinished = session_unfinished(self);
+    const struct node_set members = set_minus(
+        set_all(state->elect.nodes), condition_in_expected_role(&self->player.watch, state));
+
+    if (unfinished.member_check != NULL && !self->skips_member_check && !self->gives_up &&
+        !set_is_empty(members))
+        submit_own(self, unfinished.member_check, members);
+    if (unfinished.last_command != NULL)
+        submit_own(self, unfinished.last_command, SET_EMPTY);
+}
+
 /* Ends a run whose scenario is over, one step for each call: the subject gets its last
  * command, the monitor decides what is open, endless expectations are reported, and the engine
  * stops.  Returns until when the engine may run before the next call. */
@@ -288,11 +307,8 @@ static int64_t wind_down(struct session *self) {
         self->over_us = self->now_us;
         self->monitor.verdict.is_cut_short =
             !self->gives_up && self->now_us < session_observed_us(self);
-        self->awaited_command = self->recorded ? NULL : session_unfinished(self).last_command;
-        if (self->awaited_command != NULL) {
-            const struct command last = { .kind = COMMAND_OWN, .own_info = self->awaited_command };
-            engine_submit(&self->engine, &last, 1);
-        }
+        if (!self->recorded)
+            submit_last_commands(self);
     }
 
     if (self->awaited_command != NULL)
@@ -417,6 +433,7 @@ enum err session_open(struct session *self, const struct session_options *option
     self->over_us = TIME_NEVER;
     self->for_us = options->for_us;
     self->settles = options->settles;
+    self->skips_member_check = options->skips_member_check;
     self->observes_last_fault = options->observes_last_fault;
     self->interactive = options->interactive;
     self->recorded = options->trace_path != NULL;

@@ -192,7 +192,7 @@ void environment_of_member(const struct trace_header *header, const struct syste
 
     const bool has_client = set_has(header_client_nodes(header), node);
     for (int i = 0; i < JOB_COUNT; i++) {
-        if (has_client || (i != JOB_WRITE && i != JOB_READ && i != JOB_LOOKUP))
+        if (has_client || i < JOB_WRITE)
             add_command(out, member_job_variables[i], config->command[i],
                         config->is_users[i] ? "" : own.data);
     }

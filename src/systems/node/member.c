@@ -9,7 +9,9 @@
  * warning, error).  Times are real time.
  *
  * A fifth job may look numbers up: the request is `lookup`, and the report `looked-up`.  The
- * outside client has only that job and the writing one.
+ * outside client has only that job and the writing one.  A sixth reads the member's own copy of the
+ * data: the request is `replica`, and the reports are `replica-line`, and then `replica-done` or
+ * `replica-fails`.
  *
  * A copy of the user's service has only the first job.  That starts on the request `begin`, and
  * again whenever it has ended.  Its output is read here (copy_output.h), and `waits` and `answered`
@@ -54,9 +56,9 @@
 #include "systems/workload/patterns.h"
 #include "systems/workload/requests.h"
 
-const char *const member_job_variables[JOB_COUNT] = { "RINGLEADER_START", "RINGLEADER_STATE",
-                                                      "RINGLEADER_WRITE", "RINGLEADER_READ",
-                                                      "RINGLEADER_LOOKUP" };
+const char *const member_job_variables[JOB_COUNT] = { "RINGLEADER_START",  "RINGLEADER_STATE",
+                                                      "RINGLEADER_WRITE",  "RINGLEADER_READ",
+                                                      "RINGLEADER_LOOKUP", "RINGLEADER_REPLICA" };
 const char *const member_pattern_variables[] = { "RINGLEADER_WORKS", "RINGLEADER_BEGINS",
                                                  "RINGLEADER_ENDS" };
 
@@ -145,7 +147,12 @@ static bool is_client(enum member_job which) {
 
 /* Does this job's stderr pass through us, so that we can tell why it fails? */
 static bool keeps_errors(enum member_job which) {
-    return is_client(which) || which == JOB_STATE;
+    return is_client(which) || which == JOB_STATE || which == JOB_REPLICA;
+}
+
+/* Does this job run only on request, and fetch all numbers? */
+static bool is_read(enum member_job which) {
+    return which == JOB_READ || which == JOB_REPLICA;
 }
 
 /* Starts a job in a shell, in a group of its own, with pipes for its stdin and stdout.  Only
@@ -293,9 +300,25 @@ static void begin_lookup(struct member_process *self, const char *number) {
 /* Keeps the newest state until it is passed on, and puts off the time when it counts as unknown.
  * An empty line does only the latter. */
 static void set_state(struct member_process *self, const char *state) {
-    if (state[0] != '\0')
+    if (text_starts(state, ROLE_NAME_EXITED)) { /* it may quote the log */
+        struct text hidden = text_in(self->state, sizeof self->state);
+        redact_add(&hidden, state, strlen(state));
+    } else if (state[0] != '\0') {
         text_copy(self->state, sizeof self->state, state);
+    }
+
     self->unknown_us = self->now_us + UNKNOWN_US;
+}
+
+static void report_replica_end(const struct job *job) {
+    if (!job->exited)
+        inside_report("replica-fails ", "timed out");
+    else if (job->status == 0)
+        inside_report("replica-done", "");
+    else if (last_error(job).text[0] != '\0')
+        inside_report("replica-fails ", last_error(job).text);
+    else
+        inside_report("replica-fails ", text_temp("exit status %d", job->status));
 }
 
 /* Kills what is left of a job, and tells ringleader what its end means: an unknown state, a
@@ -324,6 +347,8 @@ static void end_job(struct member_process *self, enum member_job which) {
         answer_lookup(self, "unknown");
     if (which == JOB_READ)
         inside_report("read ", job->exited && job->status == 0 ? "whole" : "failed");
+    if (which == JOB_REPLICA)
+        report_replica_end(job);
 
     sys_close(&job->io.in);
     sys_close(&job->io.out);
@@ -365,6 +390,8 @@ static void on_output(struct member_process *self, enum member_job which, const 
         answer_write(self, line);
     if (which == JOB_READ)
         inside_report("found ", line);
+    if (which == JOB_REPLICA)
+        inside_report("replica-line ", line);
     if (which == JOB_LOOKUP)
         answer_lookup(self, line);
 }
@@ -388,7 +415,7 @@ static bool serve_job(struct member_process *self, enum member_job which) {
     struct text line = text_local(2048), rest = text_local(2048);
     if (job->pid == 0) {
         /* A read runs only on request; the other jobs run all the time, if they have a command. */
-        const bool wanted = which != JOB_READ && job->command != NULL;
+        const bool wanted = !is_read(which) && job->command != NULL;
         if (wanted && self->now_us >= job->since_us + RESTART_US)
             start_job(self, which);
         return false;
@@ -416,7 +443,7 @@ static bool serve_job(struct member_process *self, enum member_job which) {
 
     /* A client that is stuck stays so, as an application would.  A read has all numbers to fetch,
      * and gets longer than a state command. */
-    const int64_t timeout_us = which == JOB_READ ? 4 * STUCK_US : STUCK_US;
+    const int64_t timeout_us = is_read(which) ? 4 * STUCK_US : STUCK_US;
     if (job->exited || (!is_client(which) && self->now_us > job->since_us + timeout_us))
         end_job(self, which);
     return false;
@@ -579,6 +606,8 @@ static void on_request(struct member_process *self, const char *line) {
     } else if (text_equal(line, "read")) {
         end_job(self, JOB_READ);
         start_job(self, JOB_READ);
+    } else if (text_equal(line, "replica")) {
+        start_job(self, JOB_REPLICA);
     }
 }
 

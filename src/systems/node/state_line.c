@@ -2,16 +2,19 @@
 #include "systems/node/state_line.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "core/base/node.h"
 #include "core/base/text.h"
+#include "core/ring/ring.h"
 #include "core/trace/term.h"
 #include "core/trace/voters.h"
 #include "runtime/program/host.h"
 #include "runtime/program/node_protocol.h"
 #include "systems/node/query.h"
+#include "systems/subject/trace/events.h"
 
 /* Cuts a last word such as "voters=A,B,C" off a line of a member's state command, and returns the
  * nodes that it names.  Without that word, or if it names a stranger, there are none. */
@@ -40,8 +43,35 @@ static struct node_set cut_voters(struct host *host, uint8_t id, char *line) {
     return voters;
 }
 
+/* Returns false unless the line is "exited status=N REASON". */
+static bool parse_exit(const char *line, struct state_line *out) {
+    static const char prefix[] = ROLE_NAME_EXITED " status=";
+    line += strspn(line, " ");
+    if (!text_starts(line, prefix))
+        return false;
+
+    char *reason;
+    *out = (struct state_line){
+        .role = ROLE_NAME_EXITED, .term = TERM_NONE, .leader = NODE_NONE, .has_exit_status = true
+    };
+    out->exit_status = (uint8_t)strtoul(line + strlen(prefix), &reason, 10);
+    text_copy(out->exit_reason, sizeof out->exit_reason, reason + strspn(reason, " "));
+    return true;
+}
+
+static void emit_exit(struct host *host, uint8_t id, const struct state_line *line) {
+    struct event event;
+    system_event_make(&event, host->sim.ring.now_us, SYSTEM_EVENT_SERVER_EXIT, id);
+    system_event(&event)->exit_status = line->exit_status;
+    text_copy(event.own_text, sizeof event.own_text, line->exit_reason);
+    ring_emit(&host->sim.ring, &event);
+}
+
 bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
                       struct state_line *out) {
+    if (parse_exit(whole_line, out))
+        return true;
+
     const bool is_starting = text_equal(host->node[id].reported.role, ROLE_NAME_STARTING);
     char line[300], term[24] = "", leader[24] = "";
     text_copy(line, sizeof line, whole_line);
@@ -75,7 +105,7 @@ bool state_line_report(struct host *host, uint8_t id, const struct state_line *l
     struct parsed_line state = { .fields = STATE_HAS_ROLE,
                                  .leader = line->leader,
                                  .view.voters = line->voters };
-    text_copy(state.role, sizeof state.role, line->leads ? "leader" : line->role);
+    text_copy(state.role, sizeof state.role, state_line_role(line));
     if (line->term != TERM_NONE) {
         state.fields |= STATE_HAS_TERM;
         state.term = line->term;
@@ -94,6 +124,8 @@ bool state_line_report(struct host *host, uint8_t id, const struct state_line *l
     if (answers)
         state.fields |= STATE_HAS_VOTERS;
 
+    if (line->has_exit_status && !text_equal(node->reported.role, ROLE_NAME_EXITED))
+        emit_exit(host, id, line);
     host_state(host, id, &state);
     return line->leads != led || is_starting != was_starting;
 }

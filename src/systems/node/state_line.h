@@ -6,6 +6,7 @@
 #include <stdint.h>
 
 #include "core/base/node.h"
+#include "core/trace/event.h"
 #include "runtime/program/host.h"
 
 struct state_line {
@@ -15,7 +16,17 @@ struct state_line {
     bool has_leader;        /* there is a third word */
     uint8_t leader;         /* the node that this word names, or NODE_NONE */
     struct node_set voters; /* empty if it names none */
+
+    /* Only in "exited status=N REASON". */
+    bool has_exit_status;
+    uint8_t exit_status;
+    char exit_reason[EVENT_TEXT_BYTES];
 };
+
+/* Returns the role as a trace has it. */
+static inline const char *state_line_role(const struct state_line *self) {
+    return self->leads ? "leader" : self->role;
+}
 
 /* Reads a line, and reports a voter that is no node.  Returns false if it tells nothing: it is
  * blank, or a member that is starting does not know its state yet. */

@@ -34,6 +34,7 @@ struct written {
     uint8_t node;                      /* with by_leader as in struct write_span */
     bool by_leader;
     bool is_lost, is_repeated; /* and reported as that */
+    uint8_t copies[NODES_MAX]; /* how often each member stores it; see comparison.h */
 };
 
 /* Writes of one node, or of one client, that become one event. */

@@ -22,8 +22,10 @@
 #include "systems/node/query.h"
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/workload/clients.h"
+#include "systems/workload/comparison.h"
 #include "systems/workload/lookups.h"
 
 enum { RETURN_FAILOVERS = 4 }; /* reading waits so many failovers for a member that was revived */
@@ -35,6 +37,7 @@ void workload_init(struct workload *self, struct members *members, const struct 
     self->members = members;
     self->network = network;
     self->clients.sink = sink;
+    self->comparison.clients = &self->clients;
     self->clients.stores_nothing = self->setup->stores_nothing;
     self->clients.has_many_leaders = header_has_many_primaries(&self->host->header);
 }
@@ -51,6 +54,7 @@ static struct clients *clients_of(struct workload *self) {
 
 void workload_forget(struct workload *self, uint8_t id) {
     clients_forget(clients_of(self), id);
+    comparison_forget(&self->comparison, id);
     self->complaint[id][0] = '\0';
 }
 
@@ -125,6 +129,12 @@ bool workload_take_member_line(struct workload *self, uint8_t id, const char *li
                      text_equal(line, "read whole") && self->host->node[id].mistakes == 0);
     } else if (text_starts(line, "found ")) {
         take_found(self, id, line + strlen("found "));
+    } else if (text_starts(line, "replica-line ")) {
+        comparison_take_line(&self->comparison, id, line + strlen("replica-line "));
+    } else if (text_starts(line, "replica-fails ")) {
+        comparison_end_read(&self->comparison, id, line + strlen("replica-fails "));
+    } else if (text_equal(line, "replica-done")) {
+        comparison_end_read(&self->comparison, id, NULL);
     } else {
         return workload_take_client_line(self, id, line);
     }
@@ -220,6 +230,74 @@ uint8_t workload_describe_start(const struct workload *self, struct text *out) {
     return set_first(header_client_nodes(&self->host->header));
 }
 
+/* ---- comparing members ---- */
+
+/* Returns the comparison, with its clock set to the present. */
+static struct comparison *comparison_of(struct workload *self) {
+    (void)clients_of(self);
+    return &self->comparison;
+}
+
+static struct node_set data_members(const struct host *host) {
+    struct node_set found = SET_EMPTY;
+    for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
+        if (health_role_holds_data(host->node[id].reported.role))
+            found = set_with(found, id);
+    }
+
+    return set_minus(found, kinds_non_members(&host->header.programs.kinds));
+}
+
+/* Returns the leader and the running nodes whose links with it work both ways, or none if they are
+ * no majority of the running voters. */
+static struct node_set majority_around(const struct host *host, uint8_t leader) {
+    const struct node_set near =
+        set_and(query_running(host), cuts_mutual(&host->sim.ring.cuts, leader));
+    const struct node_set voters = query_running_voters(host, leader);
+    return set_is_empty(voters) || 2 * set_count(set_and(near, voters)) > set_count(voters)
+               ? near
+               : SET_EMPTY;
+}
+
+/* Returns the leaders whose data counts.  Of rivals, that is the one with a majority. */
+static struct node_set reference_leaders(const struct host *host) {
+    struct node_set leaders = query_leaders(host);
+    if (set_count(query_distinct_leaders(host)) == 1)
+        return leaders;
+
+    for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
+        if (set_has(leaders, id) && set_is_empty(majority_around(host, id)))
+            leaders = set_without(leaders, id);
+    }
+
+    return set_count(leaders) == 1 || header_has_many_primaries(&host->header) ? leaders
+                                                                               : SET_EMPTY;
+}
+
+void workload_request_comparison(struct workload *self) {
+    if (self->setup->compares_members)
+        comparison_request(comparison_of(self));
+}
+
+void workload_role_changes(struct workload *self, uint8_t id) {
+    comparison_role_changes(comparison_of(self), id);
+}
+
+void workload_compare(struct workload *self) {
+    const struct host *host = self->host;
+    const struct node_set silent =
+        set_or(query_without_role(host), query_with_role(host, ROLE_NAME_EXITED));
+    const struct node_set readable =
+        set_minus(set_and(data_members(host), query_running(host)), silent);
+    const struct node_set reads =
+        comparison_step(comparison_of(self), readable, set_and(reference_leaders(host), readable));
+
+    for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
+        if (set_has(reads, id))
+            members_send(self->members, id, "replica");
+    }
+}
+
 /* ---- reading back ---- */
 
 void workload_want_read(struct workload *self) {
@@ -228,6 +306,8 @@ void workload_want_read(struct workload *self) {
 
 void workload_follow_command(struct workload *self, const struct command *command) {
     self->read_asked |= system_command_kind(command) == SYSTEM_COMMAND_READ;
+    if (command_disturbs(command))
+        comparison_end_if_complete(&self->comparison, data_members(self->host));
     workload_want_read(self);
 }
 
@@ -251,8 +331,7 @@ struct node_set workload_leaders_apart(const struct workload *self) {
  * leader. */
 static struct node_set readers(const struct workload *self) {
     const struct ring *ring = &self->host->sim.ring;
-    const struct node_set leaders = query_distinct_leaders(self->host),
-                          running = query_running(self->host);
+    const struct node_set leaders = query_distinct_leaders(self->host);
     const struct node_set late = query_with_role(self->host, ROLE_NAME_STARTING);
     const int64_t waited_us = ring->now_us - self->clients.wanted_us;
     const bool needs_heal = network_needs_heal(self->network);
@@ -260,11 +339,7 @@ static struct node_set readers(const struct workload *self) {
         (!set_is_empty(late) && waited_us < RETURN_FAILOVERS * ring->config.timers.vote_timeout_us))
         return SET_EMPTY;
 
-    /* `near` has the leader and the running nodes whose links with it work both ways. */
-    const struct node_set near = set_and(running, cuts_mutual(&ring->cuts, set_first(leaders)));
-    const struct node_set voters = query_running_voters(self->host, set_first(leaders));
-    if (!set_is_empty(voters) && 2 * set_count(set_and(near, voters)) <= set_count(voters))
-        return SET_EMPTY;
+    const struct node_set near = majority_around(self->host, set_first(leaders));
 
     /* One of many primaries that has lost that role may refuse to be read. */
     const struct node_set able = set_and(near, header_client_nodes(&self->host->header));

@@ -15,6 +15,7 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/workload/clients.h"
+#include "systems/workload/comparison.h"
 
 struct workload {
     struct host *host; /* borrowed, as are the next three */
@@ -22,6 +23,7 @@ struct workload {
     struct members *members;
     const struct network *network;
     struct clients clients;
+    struct comparison comparison;
     char complaint[CLIENTS_MAX][EVENT_TEXT_BYTES / 2]; /* how each has last failed, or "" */
     bool is_measuring;                                 /* the cluster has started */
     bool read_asked; /* by a command: it does not wait for links to heal */
@@ -78,3 +80,12 @@ struct node_set workload_next_reads(struct workload *self);
 
 /* Adds why the clients have not read back yet. */
 void workload_describe_reading(const struct workload *self, struct text *out);
+
+/* Starts comparing the members with the leader, if the system can do that. */
+void workload_request_comparison(struct workload *self);
+
+/* Call it before a member's new role is reported. */
+void workload_role_changes(struct workload *self, uint8_t id);
+
+/* Advances the comparison, with at most NODES_MAX events.  Call it ten times a second. */
+void workload_compare(struct workload *self);

@@ -118,7 +118,7 @@ void command_log_event(struct command_log *self, const struct event *event,
     self->events = state->events;
 
     const struct roles roles = role_tracker_event(&self->tracker, event, state);
-    if (event->kind == EVENT_COMMAND) {
+    if (event->kind == EVENT_COMMAND && !command_has(&event->command, IS_IMPLICIT)) {
         add_row(self, event->t_us, RECORDED_COMMAND, "");
         self->commanded_us = event->t_us;
         if (!self->cut) {

@@ -23,6 +23,8 @@ enum system_command_kind {
     SYSTEM_COMMAND_RESET,
     SYSTEM_COMMAND_READ,
     SYSTEM_COMMAND_SEARCH_LOG,
+    SYSTEM_COMMAND_COMPARE,
+    SYSTEM_COMMAND_CHECK_MEMBERS,
     SYSTEM_COMMAND_NONE /* one of enum command_kind, or of another subject */
 };
 extern const struct command_info system_commands[SYSTEM_COMMAND_NONE + 1];
@@ -85,6 +87,11 @@ static inline enum component command_component(const struct command *command) {
 static inline bool command_changes_rules(const struct command *command) {
     const enum system_command_kind kind = system_command_kind(command);
     return kind == SYSTEM_COMMAND_BLOCK || kind == SYSTEM_COMMAND_UNBLOCK;
+}
+/* Does it start a comparison?  See systems/subject/trace/health.h. */
+static inline bool command_compares_members(const struct command *command) {
+    const enum system_command_kind kind = system_command_kind(command);
+    return kind == SYSTEM_COMMAND_COMPARE || kind == SYSTEM_COMMAND_CHECK_MEMBERS;
 }
 
 /* Reads the name of an action: a small letter, and then such letters, digits, `-` and `_`. */

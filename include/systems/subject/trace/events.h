@@ -16,6 +16,8 @@ enum system_event_kind {
     SYSTEM_EVENT_STALE,
     SYSTEM_EVENT_LACKS,
     SYSTEM_EVENT_REPEATED,
+    SYSTEM_EVENT_COMPARED,
+    SYSTEM_EVENT_SERVER_EXIT,
     SYSTEM_EVENT_CLIENT_EXIT,
     SYSTEM_EVENT_CLIENT_SILENT,
     SYSTEM_EVENT_EXEC,
@@ -67,7 +69,7 @@ extern const char *const fence_action_words[FENCE_ACTION_COUNT];
  *   ended     UNANSWERED: the wait is over
  *   own_text  EXEC: what runs, as a shell would take it.  WORK: a struct work_line.  EXIT ACTION
  *             MANAGER SERVER: its last words, or the reason.  SEARCHED: the line that was found.
- *             SETTING: NAME=VALUE
+ *             SETTING: NAME=VALUE.  COMPARED: why it failed.  SERVER_EXIT: a line of its log
  *             APP_EXIT CLIENT_EXIT: its last words.  APP_UNSERVED: the error that keeps coming
  *   own_name  WORK: the lock, which is what the group `lock` has matched.  ACTION: its name
  */
@@ -77,6 +79,9 @@ struct system_event {
         int64_t checked_until_us; /* READ: the writes up to then were checked */
         int64_t printed_us;       /* WORK EXIT APP_*: when it happened, shortly before t_us */
         uint32_t action_status;   /* ACTION MANAGER SERVER: as a shell reports an exit */
+        struct {
+            uint32_t missing_count, extra_count; /* COMPARED: against the leader's write_count */
+        };
     };
     union {
         uint32_t write_count;   /* ACKNOWLEDGED LOST LACKS SERVED REPEATED: how many writes */
@@ -92,16 +97,17 @@ struct system_event {
         uint8_t fenced_by;           /* FENCE: the node that has asked for it */
     };
     union {
-        bool is_lost;             /* SERVED: these writes, which were reported before, are lost */
-        bool is_of_request;       /* APP_UNSERVED: the error is that of --request */
-        uint8_t work_kind;        /* WORK: enum work_kind */
-        uint8_t impact;           /* IMPACT: enum impact */
-        uint8_t exit_status;      /* EXIT APP_EXIT CLIENT_EXIT: as a shell reports it */
-        uint8_t search_result;    /* SEARCHED: enum search_result */
-        uint8_t setting_source;   /* SETTING: enum setting_source */
-        uint8_t action_stage;     /* ACTION: enum action_stage */
-        uint8_t fence_action;     /* FENCE: enum fence_action */
-        uint8_t component_change; /* MANAGER SERVER: enum component_change */
+        bool is_lost;              /* SERVED: these writes, which were reported before, are lost */
+        bool is_of_request;        /* APP_UNSERVED: the error is that of --request */
+        uint8_t work_kind;         /* WORK: enum work_kind */
+        uint8_t impact;            /* IMPACT: enum impact */
+        uint8_t exit_status;       /* EXIT and *_EXIT: as a shell reports it */
+        uint8_t comparison_result; /* COMPARED: enum comparison_result */
+        uint8_t search_result;     /* SEARCHED: enum search_result */
+        uint8_t setting_source;    /* SETTING: enum setting_source */
+        uint8_t action_stage;      /* ACTION: enum action_stage */
+        uint8_t fence_action;      /* FENCE: enum fence_action */
+        uint8_t component_change;  /* MANAGER SERVER: enum component_change */
     };
     union {
         bool by_leader;   /* ACKNOWLEDGED LOST: `node` was the leader, not just the client's node */

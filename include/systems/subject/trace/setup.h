@@ -52,11 +52,13 @@ struct system_setup {
     char timeouts[8];                 /* "short", or "default" for the system's defaults */
     bool has_slow_timeouts;           /* short ones would save much time; not in a trace */
     bool counts_impacts;              /* see impact.h */
+    int64_t given_patience_us;        /* --set patience, which a trace otherwise lacks; or 0 */
 
     /* For a real system (assets/manual/systems.md), which may be the store of a service. */
     bool has_clients;        /* each member has a client that writes */
     bool has_outside_client; /* one more runs on a machine that is no member */
     bool has_lookups;        /* all these clients also read, which shows stale reads */
+    bool compares_members;   /* its file has the verb `replica`, which sees these clients' writes */
     struct loss_limit max_lost;
     bool has_users_client;                       /* the clients run the command of --client */
     char driver[NAME_BYTES];                     /* or else this: "redis-py 4.3.4"; "": unknown */
@@ -72,7 +74,6 @@ struct system_setup {
     /* Only with an application (assets/manual/applications.md), which has `works` and `idle_us`,
      * too.  Its commands are for a shell, and not in the trace. */
     bool has_app;
-    int64_t app_patience_us; /* --set patience, which a trace otherwise lacks; or 0 */
     char app[PROGRAM_BYTES], request[PROGRAM_BYTES];
 
     /* For nodes that print their work: one's own system, or a service (assets/manual/locks.md),

@@ -11,6 +11,7 @@
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/component.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/packet_rules.h"
@@ -44,6 +45,7 @@ struct system_state {
     struct packet_rules packet_rules; /* of `block`; state.obstructed has their nodes */
     bool was_firewalled;              /* some node had such a rule, at some time */
     struct writes writes;
+    struct health health;
     struct stale_reads stale;
     struct log_search log_search;
     struct server_settings settings;

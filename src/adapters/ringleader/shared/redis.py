@@ -6,11 +6,11 @@ from contextlib import suppress
 from typing import Any
 from urllib.parse import quote
 
-from ringleader import Library, Refused, System, UsageError
+from ringleader import Failed, Library, Refused, System, UsageError
 from ringleader.config import for_this_node
 from ringleader.errors import attempt
 from ringleader.formats.redis import Directive, directives, is_for_sentinel, read_config, value_of
-from ringleader.node import NODE, NODES, SHORT
+from ringleader.node import NODE, NODES, RUN_DIR, SHORT, write_lines
 from ringleader.options import picked
 from ringleader.process import output
 
@@ -20,6 +20,7 @@ PORT = 6379
 KEY = "writes"  # a hash, which counts how often each number was written
 USER = "ringleader"  # is added if the files restrict access
 OPERATOR_TIMEOUT_S = 10
+SYNC_ERROR = RUN_DIR / "sync.error"
 
 # The directive and the reason. The rest of the line is left out, since it may be a password.
 REFUSAL = r"FATAL CONFIG FILE ERROR.*\n(?:Reading.*\n)?(?:>>> '((?:sentinel )?[^\s']+).*\n)?(.+)"
@@ -88,6 +89,7 @@ class RedisServers(System):
         names = {line.name for _, lines in self.parsed for line in lines}
         self.is_restricted = bool(names & {"requirepass", "user", "sentinel auth-pass"})
         self._connections: dict[tuple[str, int, float], Any] = {}
+        self._is_syncing = False
 
     def version(self) -> str:
         number = output(self.program, "--version").partition("v=")[2].split()[0]
@@ -179,7 +181,30 @@ class RedisServers(System):
             return "refusing"
         return "leader"
 
+    # ---- replication ----
+
     def replica_role(self) -> str:
         info = self.ask().info("replication")
+        if info.get("master_link_status") == "up":
+            return "follower"
+
         never_synced = info.get("master_link_down_since_seconds") == -1
-        return "syncing" if never_synced or info.get("master_sync_in_progress") else "follower"
+        return "syncing" if never_synced or info.get("master_sync_in_progress") else "disconnected"
+
+    def watch_log(self, line: str) -> None:
+        """Saves the first warning of each attempt to sync, since INFO does not say why one fails."""
+        if "sync started" in line:
+            self._is_syncing = True
+        elif "Finished with success" in line or "Successful partial resync" in line:
+            self._is_syncing = False
+            attempt(SYNC_ERROR.unlink)
+        elif self._is_syncing and " # " in line:
+            self._is_syncing = False
+            attempt(write_lines, SYNC_ERROR, [line.partition(" # ")[2].strip()])
+
+    def read_local(self) -> Iterable[int]:
+        server = self.order()
+        if server.info("replication").get("master_link_status") == "down":
+            error = attempt(SYNC_ERROR.read_text)
+            raise Failed("its link to the master is down" + (f": {error}" if error else ""))
+        return RedisConnection(server).numbers()

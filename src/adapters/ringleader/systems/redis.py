@@ -102,7 +102,7 @@ class Redis(RedisServers):
     Roles:
         leader      accepts a write
         refusing    is a master, but refuses writes
-        follower    is a replica; `syncing` while it waits for a copy of the data
+        follower    is a replica whose link is up; otherwise `syncing` or `disconnected`
         monitor     runs only a Sentinel
     """
 
@@ -275,7 +275,7 @@ class Redis(RedisServers):
         if NODE not in MEMBERS:
             return Server(self._sentinel_command(), refusal=REFUSAL, on_start=self._tune).run()
         command = [self.program, "redis.conf"]
-        return Server(command, "always", refusal=REFUSAL, on_start=self._add_sentinel).run()
+        return Server(command, "always", refusal=REFUSAL, on_start=self._add_sentinel, on_line=self.watch_log).run()
 
     def _sentinel_command(self) -> list[str]:
         """It gets a log of its own: a silent Redis beside a Sentinel that talks is a sign."""

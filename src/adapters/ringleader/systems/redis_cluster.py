@@ -68,7 +68,7 @@ class RedisCluster(RedisServers):
     Roles:
         leader      accepts a write for the clients' slot
         refusing    is the master of that slot, but refuses writes
-        follower    is a replica of that master; `syncing` while it waits for a copy of the data
+        follower    is a replica of that master; `syncing` or `disconnected` unless its link is up
         witness     is the master of another shard, and so votes
         observer    is any other replica, or a master without slots
         removed     has no slots, and knows no other node
@@ -165,7 +165,8 @@ class RedisCluster(RedisServers):
             *self.listening_lines(PORT),
         ]
         write_lines(NODE_DIR / "redis.conf", lines)
-        return Server([self.program, "redis.conf"], "always", refusal=REFUSAL).run()
+        command = [self.program, "redis.conf"]
+        return Server(command, "always", refusal=REFUSAL, on_line=self.watch_log).run()
 
     # ---- watching ----
 
@@ -196,6 +197,16 @@ class RedisCluster(RedisServers):
         else:
             name = "observer" if others else "removed"
         return Role(name, master.epoch, master.node, voters(entries)) if master else Role(name)
+
+    def holds_data(self) -> bool:
+        """Only a node that serves another shard does not. One that has lost its place should."""
+        own, *_ = entries = self.table()
+        shard = own.id, own.master_id
+        return not any(one.id in shard and one.has_slots and not one.is_leader for one in entries)
+
+    def read_local(self) -> Iterable[int]:
+        self.order().execute_command("READONLY")  # or a replica would redirect to its master
+        return super().read_local()
 
     def client(self) -> Client:
         return SlotClient(self)

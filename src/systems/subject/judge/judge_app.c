@@ -7,6 +7,7 @@
 #include "core/trace/state.h"
 #include "systems/subject/judge/judges.h"
 #include "systems/subject/trace/app.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/state.h"
 
 #define EVENTS_LAG_US (5 * US_PER_S) /* the events that show a missed limit have come by then */
@@ -41,6 +42,11 @@ void judge_app(struct monitor *monitor, const struct event *event, enum property
 
 struct timed_failure judge_app_span(const struct monitor *monitor) {
     const struct app_outage *last = &app_of(monitor)->last;
+    /* A slow machine makes an application wait, and would slow down our own clients as well. */
+    if (last->evidence.error[0] != '\0' &&
+        (last->is_overdue || last->behind_us >= HEALTH_PERSISTENT_US))
+        return TIMED_FAILURE_CERTAIN;
+
     return judge_busy_missed(last->length_us, last->from_us + last->length_us, OVERDUE_UNSEEN);
 }
 

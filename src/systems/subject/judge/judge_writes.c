@@ -20,11 +20,13 @@
 #include "core/trace/summary.h"
 #include "systems/subject/judge/judge_app.h"
 #include "systems/subject/judge/judge_jobs.h"
+#include "systems/subject/judge/judge_members.h"
 #include "systems/subject/judge/judge_work.h"
 #include "systems/subject/judge/judges.h"
 #include "systems/subject/judge/properties.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/state.h"
@@ -169,6 +171,8 @@ static struct timed_failure span_of_stale_reads(const struct monitor *monitor) {
 static struct timed_failure span(const struct monitor *monitor, const struct event *violation) {
     if (violation->property == PROPERTY_A1)
         return judge_app_span(monitor);
+    if (violation->property == PROPERTY_M1)
+        return judge_members_span(monitor);
     if (violation->property == PROPERTY_R1)
         return span_of_stale_reads(monitor);
     if (system_state(&monitor->state)->work.overlap_count > 0 || violation->property == PROPERTY_J2)
@@ -182,6 +186,20 @@ static struct timed_failure span(const struct monitor *monitor, const struct eve
         judge_busy_missed(limit_us, violation->t_us - sum_us + limit_us, OVERDUE_SPLIT_TOTAL);
     failure.uncounted_us = own->summed_us - sum_us;
     return failure;
+}
+
+/* Have servers exited that the majority needs, or is only the outside client left unserved? */
+static bool is_outage_certain(const struct state *state) {
+    const struct node_set exited = health_exited(state);
+    if (!set_is_empty(exited) && !state_is_majority(state, set_minus(state_awake(state), exited)))
+        return true;
+    return system_state(state)->writes.has_outside &&
+           health_client_is_starved(state, CLIENT_OUTSIDE);
+}
+
+static void check_deadlines(struct monitor *monitor, int64_t now_us) {
+    judge_work_time(monitor, now_us);
+    judge_members_time(monitor, now_us);
 }
 
 /* ---- at the end of a run ---- */
@@ -217,7 +235,8 @@ int64_t judge_reading_due_us(const struct monitor *monitor) {
 }
 
 static int64_t open_us(const struct monitor *monitor, int64_t asked_us) {
-    return time_max(judge_work_open_us(monitor, asked_us), judge_app_open_us(monitor, asked_us));
+    return time_max(judge_work_open_us(monitor, asked_us),
+                    time_max(judge_app_open_us(monitor, asked_us), judge_members_open_us(monitor)));
 }
 
 static const struct own_reason no_client = {
@@ -286,6 +305,7 @@ static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
 
     if (state_is_ready(&monitor->state))
         judge_jobs_unjudged(monitor, &out);
+    judge_members_unjudged(monitor, &out);
 
     return out;
 }
@@ -298,6 +318,8 @@ static bool describe_breach(enum property property, const struct summary *summar
         text_add(out, "acknowledged writes were lost");
     else if (property == PROPERTY_A1)
         judge_app_describe(&summary->app, out);
+    else if (property == PROPERTY_M1)
+        text_add(out, "a member did not become healthy");
     else if (property == PROPERTY_R1)
         text_add(out, "reads were stale for longer than the limit");
     else if (property == PROPERTY_T1)
@@ -312,8 +334,9 @@ const struct subject_judge system_judge = {
     .begin = begin,
     .before = system_judge_before,
     .after = after,
-    .time = judge_work_time,
+    .time = check_deadlines,
     .span = span,
+    .is_outage_certain = is_outage_certain,
     .open_us = open_us,
     .unjudged = unjudged,
     .hint = system_judge_hint,

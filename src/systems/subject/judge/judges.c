@@ -9,6 +9,7 @@
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 #include "systems/subject/judge/idle_faults.h"
+#include "systems/subject/judge/judge_members.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/setup.h"
 
@@ -41,7 +42,7 @@ void system_judge_before(struct monitor *monitor, const struct event *event) {
 }
 
 bool system_judge_hint(const struct monitor *monitor, struct text *out) {
-    if (hint_at_misnamed_role(monitor, out))
+    if (judge_members_hint(monitor, out) || hint_at_misnamed_role(monitor, out))
         return true;
     if (monitor->warning[0] == '\0')
         return hint_at_voters(monitor, out);

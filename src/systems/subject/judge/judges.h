@@ -10,12 +10,14 @@
 #include "core/trace/event.h"
 #include "core/trace/subject.h"
 #include "systems/subject/judge/idle_faults.h"
+#include "systems/subject/judge/judge_members.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/work.h"
 
 /* What they add to the monitor. */
 struct system_monitor {
     struct idle_faults idle_faults;
+    struct member_check members;
     struct node_set bad_disks;        /* they are full, or fail */
     struct node_set may_replace_data; /* by an action that is running */
 

@@ -4,6 +4,7 @@
 #include "core/trace/property.h"
 #include "systems/subject/judge/judge_app.h"
 #include "systems/subject/judge/judge_jobs.h"
+#include "systems/subject/judge/judge_members.h"
 #include "systems/subject/judge/judge_work.h"
 #include "systems/subject/judge/judge_writes.h"
 
@@ -16,6 +17,9 @@ const struct property_info system_properties[] = {
       judge_fresh_reads },
     { "A1", "application", "application", "app is not served",
       "with --app: the application is served again in time", ON_REQUEST | IS_LIVENESS, judge_app },
+    { "M1", "healthy-members", "healthy members", "unhealthy member",
+      "at the end, each member that is up and connected is ready and has the leader's data",
+      ON_REQUEST | IS_LIVENESS, judge_members },
     { 0 },
 };
 

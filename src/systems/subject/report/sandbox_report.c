@@ -74,6 +74,10 @@ void sandbox_caption(const struct command *command, const struct record_scene *s
     case SYSTEM_COMMAND_SEARCH_LOG:
         text_add(out, "The logs were searched for a text");
         break;
+    case SYSTEM_COMMAND_COMPARE:
+    case SYSTEM_COMMAND_CHECK_MEMBERS:
+        text_add(out, "A health check of the members began");
+        break;
     case SYSTEM_COMMAND_RESET:
         caption_add_links(command, scene->leader, out);
         text_add(out, ", any open TCP connection was reset at both ends");

@@ -29,6 +29,7 @@
 #include "systems/subject/session/settings.h"
 #include "systems/subject/trace/client_summary.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/job_words.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
@@ -285,6 +286,10 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
     const struct system_state *state = run->own_state;
     const struct writes *writes = &state->writes;
     describe_measuring(run->summary, run->header, remarks);
+    if (run->exit == EXIT_HOLDS && state->has_clients && !writes->stores_nothing) {
+        health_describe_method(&state->health, remarks);
+        text_add_char(remarks, '\n');
+    }
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (!set_has(writes->read_apart, node))

@@ -377,6 +377,8 @@ const char *system_condition_unsuitable(const struct condition *condition,
     if (judge == &app_judge || condition_property(condition) == PROPERTY_A1)
         return setup->has_app ? NULL : NO_APP;
 
+    if (condition_property(condition) == PROPERTY_M1)
+        return "this property is checked after the last line; try `expect role`";
     if (condition_property(condition) == PROPERTY_T1)
         return setup->groups.has_token ? NULL
                                        : "this property is checked only with a group `token`";

@@ -23,6 +23,7 @@
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 
@@ -240,6 +241,20 @@ static bool is_answer(const struct command *command, const struct event *event) 
            (command->kind == COMMAND_RESIGN || told->action_stage != ACTION_BEGAN);
 }
 
+/* ---- `ready` ---- */
+
+static bool request_comparison(const struct state *state, struct command *out) {
+    *out = health_compare_command();
+    return system_state(state)->health.compares_data;
+}
+
+static const struct condition_health member_health = {
+    .request = request_comparison,
+    .unhealthy = health_unhealthy,
+    .describe = health_describe,
+    .broken = health_broken,
+};
+
 const struct subject_scenario system_scenario = {
     .features = {
         [FEATURE_WIPE] = { .is_supported = true },
@@ -264,6 +279,7 @@ const struct subject_scenario system_scenario = {
     .is_answer = is_answer,
     .begin_watch = system_begin_watch,
     .meter = workload_meter,
+    .health = &member_health,
 };
 
 const struct subject_scenario service_scenario = {

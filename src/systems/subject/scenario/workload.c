@@ -15,6 +15,7 @@
 #include "systems/subject/scenario/conditions.h"
 #include "systems/subject/scenario/watch.h"
 #include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
@@ -178,7 +179,24 @@ static void explain_writes(const struct condition_query *query, const struct con
         add_unserved(query->state, &system_watch(watch)->demand, out);
 }
 
-const struct condition_judge writes_judge = { .look = look_for_writes, .explain = explain_writes };
+static enum condition_outlook writes_outlook(const struct condition_query *query,
+                                             const struct condition_watch *watch) {
+    const struct write_demand *demand = &system_watch(watch)->demand;
+    const struct state *state = query->state;
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (set_has(demand->who, node) && !demand->is_met[node] &&
+            (health_client_is_starved(state, node) || set_has(health_exited(state), node)))
+            return OUTLOOK_FAILING;
+    }
+
+    return OUTLOOK_OPEN;
+}
+
+const struct condition_judge writes_judge = {
+    .look = look_for_writes,
+    .outlook = writes_outlook,
+    .explain = explain_writes,
+};
 
 /* ---- reading back ---- */
 

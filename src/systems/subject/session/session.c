@@ -152,6 +152,8 @@ static void find_unfinished(const struct state *state, struct unfinished *out) {
     const struct writes *writes = &system_state(state)->writes;
     out->busy = state_acting(state);
     out->busy_until = "the end of the action";
+    if (!system_state(state)->is_store)
+        out->member_check = &system_commands[SYSTEM_COMMAND_CHECK_MEMBERS];
 
     const struct app *app = &system_state(state)->app;
     if (app->is_down && !app_is_overdue(app) && app_cluster_serves(app, state->now_us))

@@ -59,14 +59,14 @@ struct head_value system_file_value(const struct system_file *file, const char *
 void system_file_warn_of_keys(const struct system_file *file) {
     /* This cannot be an error, because it may be just a comment. */
     static const char *const keys[] = {
-        "install",       "nodes",           "minimum-nodes",   "voters",
-        "failover",      "overlap",         "timeouts",        "client",
-        "ports",         "store-nodes",     "variables",       "cluster-variables",
-        "actions",       "manager",         "server",          "once",
-        "user",          "kinds",           "leaders",         "outside-client",
-        "lookup",        "optional-target", "required-target", "config",
-        "settings",      "check-options",   "client-timeout",  "stores-data",
-        "durable-terms", "detector",        "detector-timeout"
+        "install",       "nodes",           "minimum-nodes",    "voters",
+        "failover",      "overlap",         "timeouts",         "client",
+        "ports",         "store-nodes",     "variables",        "cluster-variables",
+        "actions",       "manager",         "server",           "once",
+        "user",          "kinds",           "leaders",          "outside-client",
+        "lookup",        "optional-target", "required-target",  "config",
+        "settings",      "check-options",   "client-timeout",   "stores-data",
+        "durable-terms", "detector",        "detector-timeout", "replica"
     };
     static bool has_warned;
     if (has_warned || file->is_class)

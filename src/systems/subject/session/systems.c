@@ -216,6 +216,9 @@ static enum err choose_clients(const struct system_file *file, struct settings *
     if (err != ERR_NONE || programs_are_service(&settings->programs))
         return err;
 
+    setup->compares_members = setup->has_clients && !setup->has_users_client &&
+                              !setup->stores_nothing &&
+                              text_equal(system_file_value(file, "replica").data, "yes");
     err = choose_for_clients(file, settings, SETTING_OUTSIDE_CLIENT, &setup->has_outside_client,
                              info);
     if (err == ERR_NONE)
@@ -262,7 +265,6 @@ static enum err choose_app(struct settings *settings, struct err_info *info) {
                             "--app needs either --works REGEX, for a line that it prints whenever "
                             "it was served, or --request COMMAND, which succeeds when it is");
 
-    setup->app_patience_us = settings->programs.patience_us;
     return patterns_check(setup, info);
 }
 
@@ -377,6 +379,7 @@ static void take_defaults(struct programs *programs, struct programs own) {
         programs->voters = own.voters;
     }
 
+    setup->given_patience_us = programs->patience_us;
     if (setup->failover_us == 0)
         setup->failover_us = failover_us + 2 * setup->every_us;
     setup->failover_us = time_max(setup->failover_us, setup->lease_us);
@@ -484,7 +487,8 @@ enum err systems_check_options(const struct trace_header *header, bool *are_chec
 
 enum err systems_open(const struct trace_header *header, struct cluster **out,
                       struct err_info *info) {
-    static const char *const verbs[JOB_COUNT] = { "start", "state", "write", "read", "lookup" };
+    static const char *const verbs[JOB_COUNT] = { "start", "state",  "write",
+                                                  "read",  "lookup", "replica" };
     const struct programs *programs = &header->programs;
     const struct system_setup *setup = programs_setup(programs);
     struct system_config config = { .ports = "" };
@@ -499,8 +503,12 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
 
     /* The user's command for each job; "" leaves the job to the file.  Without a file, the nodes'
      * command itself starts a member. */
-    const char *given[JOB_COUNT] = { file.head[0] != '\0' ? "" : programs->command, setup->state,
-                                     setup->client, setup->client, setup->client };
+    const char *given[JOB_COUNT] = { file.head[0] != '\0' ? "" : programs->command,
+                                     setup->state,
+                                     setup->client,
+                                     setup->client,
+                                     setup->client,
+                                     "" };
 
     system_file_add_path(&file, &path);
     err = system_access_configure(&file, header, &config, info);
@@ -513,7 +521,8 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
      * user's client does several jobs, and is told which. */
     for (int i = 0; err == ERR_NONE && i < (setup->has_clients ? JOB_COUNT : JOB_WRITE); i++) {
         if ((i == JOB_STATE && setup->has_roles_by_work) ||
-            (i == JOB_LOOKUP && !setup->has_lookups))
+            (i == JOB_LOOKUP && !setup->has_lookups) ||
+            (i == JOB_REPLICA && !setup->compares_members))
             continue;
 
         config.is_users[i] = given[i][0] != '\0';

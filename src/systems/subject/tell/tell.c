@@ -17,6 +17,7 @@
 #include "systems/subject/tell/why_system.h"
 #include "systems/subject/tell/work_log.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/state.h"
@@ -121,6 +122,11 @@ static bool narrate_system_event(struct narration_sink *sink, const struct state
         sink->put_line(sink, event->t_us,
                        was_down ? "your application is served again"
                                 : "your application is not served");
+
+    /* Only the first exit of a server is printed, and none that a command has caused. */
+    if (kind == SYSTEM_EVENT_SERVER_EXIT && !sink->is_verbose && event->node < NODES_MAX)
+        return health_of(before, event->node)->exits > 0 ||
+               set_has(set_or(before->partly_down, state_acting(before)), event->node);
 
     /* Of a client that keeps exiting, only the first exit is told. */
     if (kind == SYSTEM_EVENT_CLIENT_EXIT && !sink->is_verbose) {

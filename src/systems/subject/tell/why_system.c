@@ -234,6 +234,8 @@ static const char *const own_meanings[SYSTEM_EVENT_NONE + 1] = {
         "this one is kept, what it lacks is lost",
     [SYSTEM_EVENT_REPEATED] =
         "a read has found them twice, as when a client sends again what has had no answer",
+    [SYSTEM_EVENT_COMPARED] = "a member is healthy only if its own copy has the leader's data",
+    [SYSTEM_EVENT_SERVER_EXIT] = "the node is up, but its server is not. Its log may say more",
     [SYSTEM_EVENT_CLIENT_EXIT] =
         "the new client makes new connections, which can shorten its downtime",
     [SYSTEM_EVENT_CLIENT_SILENT] = "it is not restarted, and gets no other write until it answers",

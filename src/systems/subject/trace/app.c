@@ -41,8 +41,8 @@ static int64_t mean_gap_us(const struct app_rhythm *self) {
 static int64_t limit_us(const struct trace_header *header) {
     if (header->programs.recover_us > 0)
         return header->programs.recover_us;
-    if (system_setup(header)->app_patience_us > 0)
-        return system_setup(header)->app_patience_us;
+    if (system_setup(header)->given_patience_us > 0)
+        return system_setup(header)->given_patience_us;
     return time_max(header_patience_us(header), USUAL_LIMIT_US);
 }
 

@@ -166,6 +166,20 @@ const struct command_info system_commands[] = {
         .read = read_search,
         .print = print_search,
     },
+    [SYSTEM_COMMAND_COMPARE] = {
+        .word = "compare",
+        .syntax = "compare",
+        .help = "what `expect ready` does: each member's data is compared with the leader's",
+        .shape = SHAPE_PLAIN,
+        .traits = IS_PASSIVE | IS_UNLISTED | IS_IMPLICIT,
+    },
+    [SYSTEM_COMMAND_CHECK_MEMBERS] = {
+        .word = "check-members",
+        .syntax = "check-members WHO...",
+        .help = "what ends a run: those that are up and connected must become healthy",
+        .shape = SHAPE_WHO,
+        .traits = IS_PASSIVE | IS_UNLISTED | IS_IMPLICIT,
+    },
 };
 
 enum system_command_kind system_command_kind(const struct command *command) {

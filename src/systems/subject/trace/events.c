@@ -11,6 +11,7 @@
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/component.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/impact.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/stale.h"
@@ -89,6 +90,9 @@ static const char *const work_kinds[] = { "works", "begins", "ends" };
 static const char *const job_pasts[] = { "new", "begun", "finished", "repeated" };
 static const char *const search_results[SEARCH_RESULT_COUNT] = { "open", "found", "absent",
                                                                  "incomplete" };
+static const char *const comparison_results[COMPARISON_RESULT_COUNT] = { "pending",   "equal",
+                                                                         "in_sync",   "no_data",
+                                                                         "different", "failed" };
 static const char *const action_stages[ACTION_STAGE_COUNT] = {
     "began", "done", "failed", "timed_out", "interrupted", "not_run"
 };
@@ -165,6 +169,26 @@ const struct event_info system_events[] = {
         .help = "writes were carried out more than once",
         .fields = FIELDS(NUMBER("count", ours.write_count, ALWAYS)),
         .describe = describe_repeated,
+    },
+    [SYSTEM_EVENT_COMPARED] = {
+        .name = "compared",
+        .traits = IS_ROUTINE,
+        .help = "a member's own data was compared with the leader's",
+        .fields = FIELDS(NODE,
+                         WORD("result", ours.comparison_result, comparison_results, , ALWAYS),
+                         NUMBER("count", ours.write_count, SET),
+                         NUMBER("missing", ours.missing_count, SET),
+                         NUMBER("extra", ours.extra_count, SET),
+                         FIELD("line", TEXT, event.own_text, SET)),
+        .describe = health_describe_event,
+    },
+    [SYSTEM_EVENT_SERVER_EXIT] = {
+        .name = "server_exit",
+        .help = "a server exited while its node stayed up",
+        .fields = FIELDS(NODE,
+                         RANGE("status", ours.exit_status, 0, UINT8_MAX, ALWAYS),
+                         FIELD("line", TEXT, event.own_text, SET)),
+        .describe = health_describe_event,
     },
     [SYSTEM_EVENT_CLIENT_EXIT] = {
         .name = "client_exit",

@@ -16,6 +16,7 @@
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/header_fields.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/packet_rules.h"
@@ -52,6 +53,7 @@ static void begin_system(struct state *state, const struct trace_header *header)
         .asked_us = TIME_NEVER,
         .checked_us = TIME_PAST,
     };
+    own->health.compares_data = system_setup(header)->compares_members;
     app_begin(state, header);
     work_init(&own->work, header);
     jobs_init(&own->jobs, header);
@@ -169,6 +171,7 @@ static void fold_work(struct state *state, const struct event *event) {
 static void fold_system(struct state *state, const struct event *event) {
     struct system_state *own = system_state(state);
     writes_event(&own->writes, event);
+    health_fold(state, event);
     app_fold(state, event);
     last_call_event(&own->last_call, event);
     if (own->has_clients)

@@ -1,0 +1,274 @@
+/* Tracks the comparisons and server exits of each member, and combines them with its role. */
+#include "systems/subject/trace/health.h"
+
+#include <stddef.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/recovery.h"
+#include "core/trace/event.h"
+#include "core/trace/kinds.h"
+#include "core/trace/state.h"
+#include "core/trace/voters.h"
+#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/component.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/writes.h"
+
+enum { PERSISTENT_FAILURES = 3 };
+
+const char *const health_method_names[HEALTH_METHOD_COUNT] = { "role", "local-read",
+                                                               "replication-status" };
+
+/* ---- folding ---- */
+
+static void on_compared(struct member_health *self, const struct event *event) {
+    const struct system_event *own = system_event(event);
+    const enum comparison_result result = own->comparison_result;
+    const bool is_catching_up =
+        result == COMPARISON_DIFFERENT && own->missing_count < self->missing;
+    if (result == COMPARISON_PENDING || comparison_is_match(result) || is_catching_up)
+        self->failures = 0;
+    else if (self->failures++ == 0)
+        self->failing_since_us = event->t_us;
+
+    if (result == COMPARISON_EQUAL || result == COMPARISON_DIFFERENT)
+        self->method = HEALTH_BY_LOCAL_READ;
+    else if (comparison_is_match(result))
+        self->method = result == COMPARISON_IN_SYNC ? HEALTH_BY_STATUS : HEALTH_BY_ROLE;
+
+    self->result = result;
+    self->compared = own->write_count;
+    self->missing = own->missing_count;
+    self->extra = own->extra_count;
+    if (self->exits == 0)
+        text_copy(self->reason, sizeof self->reason, event->own_text);
+}
+
+static void on_server_exit(struct member_health *self, const struct event *event) {
+    self->exits++;
+    self->exit_status = system_event(event)->exit_status;
+    text_copy(self->reason, sizeof self->reason, event->own_text);
+}
+
+static void on_command(struct health *self, const struct event *event) {
+    if (command_compares_members(&event->command))
+        self->requested_us = event->t_us;
+
+    /* Failures during a fault say nothing about the time after its repair. */
+    for (uint8_t node = 0; node < NODES_MAX && command_disturbs(&event->command); node++)
+        self->member[node].failures = 0;
+}
+
+void health_fold(struct state *state, const struct event *event) {
+    struct health *self = &system_state(state)->health;
+    if (event->kind == EVENT_COMMAND)
+        on_command(self, event);
+    if (event->node >= state->elect.nodes)
+        return;
+
+    struct member_health *member = &self->member[event->node];
+    if (system_event_kind(event) == SYSTEM_EVENT_COMPARED) {
+        on_compared(member, event);
+        member->requested_us = self->requested_us;
+    } else if (system_event_kind(event) == SYSTEM_EVENT_SERVER_EXIT) {
+        on_server_exit(member, event);
+    } else if (event->kind == EVENT_START ||
+               (event->kind == EVENT_ROLE && !role_is_unanswered(event->role_name) &&
+                !text_equal(event->role_name, ROLE_NAME_EXITED))) {
+        member->exits = 0;
+    }
+}
+
+/* ---- queries ---- */
+
+struct command health_compare_command(void) {
+    return system_command_make(SYSTEM_COMMAND_COMPARE);
+}
+
+bool health_role_holds_data(const char *role) {
+    return standing_after(STANDING_FULL, role) == STANDING_FULL || text_equal(role, "learner") ||
+           text_equal(role, "observer");
+}
+
+const struct member_health *health_of(const struct state *state, uint8_t node) {
+    return &system_state(state)->health.member[node];
+}
+
+static bool needs_comparison(const struct state *state, uint8_t node) {
+    return system_state(state)->health.compares_data &&
+           kinds_of_node(&state->voters.kinds, node) == KIND_MEMBER &&
+           health_role_holds_data(state->node[node].role_name);
+}
+
+struct node_set health_unready(const struct state *state, struct node_set who, int64_t now_us) {
+    struct node_set found = set_or(state->partly_down, state->partly_paused);
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (recovery_unready_reason(state, node, now_us) != NULL)
+            found = set_with(found, node);
+    }
+
+    return set_and(found, who);
+}
+
+struct node_set health_unhealthy(const struct state *state, struct node_set who, int64_t since_us,
+                                 int64_t now_us) {
+    struct node_set found = health_unready(state, who, now_us);
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        const struct member_health *member = health_of(state, node);
+        const bool matches =
+            comparison_is_match(member->result) && member->requested_us >= since_us;
+        if (needs_comparison(state, node) && !matches)
+            found = set_with(found, node);
+    }
+
+    return set_and(found, who);
+}
+
+static bool has_exited(const struct state *state, uint8_t id) {
+    const struct state_node *node = &state->node[id];
+    if (!node->live)
+        return node->started && node->stop_cause == STOP_EXIT;
+    return text_equal(node->role_name, ROLE_NAME_EXITED) || health_of(state, id)->exits > 1;
+}
+
+struct node_set health_exited(const struct state *state) {
+    struct node_set found = SET_EMPTY;
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (has_exited(state, node))
+            found = set_with(found, node);
+    }
+
+    return found;
+}
+
+struct node_set health_broken(const struct state *state, int64_t now_us) {
+    const int64_t served_us = time_min(system_state(state)->writes.last_us, now_us);
+    struct node_set found = health_exited(state);
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        const struct member_health *member = health_of(state, node);
+        if (member->failures >= PERSISTENT_FAILURES &&
+            served_us >= time_plus(member->failing_since_us, HEALTH_PERSISTENT_US))
+            found = set_with(found, node);
+    }
+
+    return found;
+}
+
+bool health_client_is_starved(const struct state *state, uint8_t client) {
+    const struct client_writes *clients = system_state(state)->writes.client;
+    for (const struct client_writes *other = clients; other < clients + CLIENTS_MAX; other++) {
+        const int64_t from_us = time_max(clients[client].last_us, other->unbroken_us);
+        if (other->last_us >=
+            time_plus(time_max(from_us, state->disturbed_us), HEALTH_PERSISTENT_US))
+            return true;
+    }
+
+    return false;
+}
+
+/* ---- descriptions ---- */
+
+static void add_reason(const struct member_health *member, struct text *out) {
+    if (member->reason[0] != '\0')
+        text_addf(out, ": %s", member->reason);
+}
+
+static void add_exit(const struct member_health *member, struct text *out) {
+    text_addf(out, " exited with status %u", member->exit_status);
+    add_reason(member, out);
+}
+
+static void add_difference(const struct member_health *member, struct text *out) {
+    if (member->missing > 0)
+        text_addf(out, " lacks %s of the leader's %s write%s%s", short_count(member->missing).data,
+                  short_count(member->compared).data, plural(member->compared),
+                  member->extra > 0 ? ", and" : "");
+    if (member->extra > 0)
+        text_addf(out, " has %s write%s that the leader does not have",
+                  short_count(member->extra).data, plural(member->extra));
+}
+
+static void add_comparison(const struct member_health *member, struct text *out) {
+    static const char *const phrases[COMPARISON_RESULT_COUNT] = {
+        [COMPARISON_PENDING] = "has to be compared with the leader again",
+        [COMPARISON_IN_SYNC] = "is in sync, according to the system's replication status",
+        [COMPARISON_NO_DATA] = "is not meant to hold the writes",
+        [COMPARISON_FAILED] = "fails the replica check",
+    };
+
+    if (member->result == COMPARISON_EQUAL)
+        text_addf(out, " has the leader's %s write%s", short_count(member->compared).data,
+                  plural(member->compared));
+    else if (member->result == COMPARISON_DIFFERENT)
+        add_difference(member, out);
+    else
+        text_addf(out, " %s", phrases[member->result]);
+    add_reason(member, out);
+}
+
+/* Returns false, and adds nothing, if both the manager and the server run. */
+static bool add_component(const struct state *state, uint8_t node, struct text *out) {
+    for (enum component i = 0; i < COMPONENT_COUNT; i++) {
+        const enum component_status status = system_state(state)->node[node].component[i];
+        if (status == COMPONENT_RUNS)
+            continue;
+
+        text_addf(out, "'s %s is %s", component_word(i),
+                  status == COMPONENT_IS_DOWN ? "down" : "paused");
+        return true;
+    }
+
+    return false;
+}
+
+void health_describe(const struct state *state, uint8_t node, int64_t now_us, struct text *out) {
+    const struct member_health *member = health_of(state, node);
+    const char *unready = recovery_unready_reason(state, node, now_us);
+    const bool is_awake = set_has(state_awake(state), node);
+
+    text_add(out, node_name(node));
+    if (is_awake && has_exited(state, node) && member->exits > 0) {
+        add_exit(member, out);
+    } else if (is_awake && has_exited(state, node)) {
+        text_add(out, "'s server has exited");
+    } else if (add_component(state, node, out)) {
+        return;
+    } else if (unready != NULL) {
+        text_addf(out, " is %s", unready);
+        if (is_awake && member->failures > 0)
+            add_reason(member, out);
+    } else if (member->result == COMPARISON_DIFFERENT || member->result == COMPARISON_FAILED) {
+        add_comparison(member, out);
+    } else {
+        text_add(out, "'s data has not been compared yet");
+    }
+}
+
+void health_describe_method(const struct health *self, struct text *out) {
+    bool used[HEALTH_METHOD_COUNT] = { false }, has_no_data = false;
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        used[self->member[node].method] = true;
+        has_no_data |= self->member[node].result == COMPARISON_NO_DATA;
+    }
+
+    if (used[HEALTH_BY_STATUS])
+        text_add(out, "members were checked by the system's replication status, not by their data");
+    else if (self->requested_us > 0 && !used[HEALTH_BY_LOCAL_READ] &&
+             (has_no_data || !self->compares_data))
+        text_add(out, "members were checked by role only, not by their data");
+}
+
+void health_describe_event(const struct event *event, struct text *out) {
+    struct member_health member = { .result = COMPARISON_PENDING };
+    text_add(out, node_name(event->node));
+    if (system_event_kind(event) == SYSTEM_EVENT_SERVER_EXIT) {
+        on_server_exit(&member, event);
+        add_exit(&member, out);
+    } else {
+        on_compared(&member, event);
+        add_comparison(&member, out);
+    }
+}

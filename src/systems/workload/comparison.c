@@ -1,0 +1,232 @@
+/* Members are read independently of each other, so one that hangs delays only its own result. */
+#include "systems/workload/comparison.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "runtime/program/redact.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/health.h"
+#include "systems/workload/clients.h"
+
+#define RETRY_MIN_US (300 * US_PER_MS)
+#define RETRY_MAX_US (2 * US_PER_S)
+
+static struct event result_event(const struct comparison *self, uint8_t node,
+                                 enum comparison_result result, const char *reason) {
+    struct event event;
+    system_event_make(&event, self->clients->now_us, SYSTEM_EVENT_COMPARED, node);
+    system_event(&event)->comparison_result = (uint8_t)result;
+    text_copy(event.own_text, sizeof event.own_text, reason);
+    return event;
+}
+
+/* ---- requests ---- */
+
+void comparison_request(struct comparison *self) {
+    self->is_active = true;
+    self->requested_us = self->clients->now_us;
+    self->matched = SET_EMPTY;
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        self->member[node].since_us = self->requested_us;
+        self->member[node].retry_us = 0;
+    }
+}
+
+void comparison_end_if_complete(struct comparison *self, struct node_set members) {
+    self->is_active &= !set_is_empty(set_minus(members, self->matched));
+}
+
+void comparison_role_changes(struct comparison *self, uint8_t node) {
+    self->member[node].since_us = self->clients->now_us;
+    if (!self->is_active || !set_has(self->matched, node))
+        return;
+
+    const struct event event = result_event(self, node, COMPARISON_PENDING, "");
+    self->matched = set_without(self->matched, node);
+    self->clients->sink->put(self->clients->sink, &event);
+}
+
+void comparison_forget(struct comparison *self, uint8_t node) {
+    self->reading = set_without(self->reading, node);
+    self->finished = set_without(self->finished, node);
+}
+
+/* ---- reads ---- */
+
+/* Did the member's last read begin after the request, and in its present role? */
+static bool has_current_read(const struct compared_member *member) {
+    return member->read.begun_us > member->since_us;
+}
+
+static void begin_read(struct comparison *self, uint8_t node) {
+    struct clients *clients = self->clients;
+    struct compared_member *member = &self->member[node];
+    const size_t last_number = has_current_read(member) ? member->read.last_number : clients->count;
+
+    member->read = (struct replica_read){ .begun_us = clients->now_us, .last_number = last_number };
+    for (uint8_t client = 0; client < CLIENTS_MAX; client++)
+        member->read.in_flight[client] = clients->client[client].number;
+    for (size_t i = 0; i < clients->count; i++)
+        clients->written[i].copies[node] = 0;
+    self->reading = set_with(self->reading, node);
+}
+
+static void fail_read(struct replica_read *read, const char *error) {
+    read->answer = COMPARISON_FAILED;
+    text_copy(read->error, sizeof read->error, error);
+}
+
+void comparison_take_line(struct comparison *self, uint8_t node, const char *line) {
+    struct replica_read *read = &self->member[node].read;
+    char word[24] = "", rest[2] = "";
+    uint64_t number;
+    const int words = sscanf(line, "%23s %1s", word, rest);
+    if (words < 1 || read->answer == COMPARISON_FAILED)
+        return;
+
+    if (words == 1 && text_equal(word, "in-sync")) {
+        read->answer = COMPARISON_IN_SYNC;
+    } else if (words == 1 && text_equal(word, "no-data")) {
+        read->answer = COMPARISON_NO_DATA;
+    } else if (words > 1 || !text_parse_uint(word, strlen(word), &number)) {
+        struct text shown = text_local(61);
+        redact_add(&shown, line, strlen(line));
+        fail_read(read,
+                  text_temp("expected a number, `in-sync` or `no-data`, but got `%s`", shown.data));
+    } else if (number > 0 && number <= self->clients->count) {
+        uint8_t *copies = &self->clients->written[number - 1].copies[node];
+        *copies += *copies < UINT8_MAX;
+    }
+}
+
+void comparison_end_read(struct comparison *self, uint8_t node, const char *error) {
+    if (error != NULL)
+        fail_read(&self->member[node].read, error);
+    self->reading = set_without(self->reading, node);
+    self->finished = set_with(self->finished, node);
+}
+
+/* ---- results ---- */
+
+static bool was_in_flight(const struct replica_read *read, const struct clients *clients,
+                          size_t number) {
+    return read->in_flight[clients->written[number - 1].client] == number;
+}
+
+static struct event compare(const struct comparison *self, uint8_t node, uint8_t leader) {
+    const struct replica_read *read = &self->member[node].read;
+    struct event event = result_event(self, node, COMPARISON_EQUAL, "");
+    struct system_event *own = system_event(&event);
+
+    for (size_t number = 1; number <= read->last_number; number++) {
+        const uint8_t *copies = self->clients->written[number - 1].copies;
+        if (was_in_flight(read, self->clients, number))
+            continue;
+
+        own->write_count += copies[leader];
+        if (copies[node] < copies[leader])
+            own->missing_count += (uint32_t)(copies[leader] - copies[node]);
+        else
+            own->extra_count += (uint32_t)(copies[node] - copies[leader]);
+    }
+
+    if (own->missing_count > 0 || own->extra_count > 0)
+        own->comparison_result = COMPARISON_DIFFERENT;
+    return event;
+}
+
+/* Returns the leader that has most of the numbers in this read's range, or NODE_NONE if none has
+ * been read since it began. */
+static uint8_t reference_for(const struct comparison *self, const struct replica_read *read,
+                             struct node_set leaders) {
+    uint8_t best = NODE_NONE;
+    size_t most = 0;
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        const struct compared_member *leader = &self->member[node];
+        if (!set_has(leaders, node) || !has_current_read(leader) ||
+            leader->read.begun_us < read->begun_us || leader->read.answer != COMPARISON_PENDING)
+            continue;
+
+        size_t count = 0;
+        for (size_t number = 1; number <= read->last_number; number++)
+            count += self->clients->written[number - 1].copies[node] > 0 &&
+                     !was_in_flight(read, self->clients, number);
+        if (best == NODE_NONE || count > most) {
+            best = node;
+            most = count;
+        }
+    }
+
+    return best;
+}
+
+/* Reports the result of a finished read, unless that is out of date. */
+static void report(struct comparison *self, uint8_t node, struct node_set leaders) {
+    struct compared_member *member = &self->member[node];
+    const struct replica_read *read = &member->read;
+    const int64_t now_us = self->clients->now_us;
+    if (read->begun_us <= self->requested_us)
+        return;
+
+    member->retry_us =
+        now_us + time_min(RETRY_MIN_US + (now_us - self->requested_us) / 8, RETRY_MAX_US);
+    struct event event = result_event(self, node, read->answer, read->error);
+    if (read->answer == COMPARISON_PENDING) {
+        const uint8_t leader = reference_for(self, read, leaders);
+        if (leader == NODE_NONE)
+            return;
+        event = compare(self, node, leader);
+    }
+
+    /* Two empty copies are no evidence.  The next attempt includes newer writes. */
+    const struct system_event *own = system_event(&event);
+    if (own->comparison_result == COMPARISON_EQUAL && own->write_count == 0) {
+        event = result_event(self, node, COMPARISON_FAILED, "the leader's copy is empty");
+        member->read.last_number = self->clients->count;
+    }
+
+    const bool matches = comparison_is_match(own->comparison_result);
+    if (matches && (!has_current_read(member) || set_has(self->matched, node)))
+        return;
+
+    self->matched = matches ? set_with(self->matched, node) : set_without(self->matched, node);
+    self->clients->sink->put(self->clients->sink, &event);
+}
+
+static bool is_due(const struct comparison *self, uint8_t node) {
+    const struct clients *clients = self->clients;
+    const int64_t since_us = time_max(self->member[node].since_us, self->leaderless_us);
+    return !set_has(set_or(self->matched, self->reading), node) &&
+           clients->now_us >= self->member[node].retry_us &&
+           (clients->newest_us >= since_us ||
+            clients->now_us >= since_us + COMPARISON_WRITE_WAIT_US);
+}
+
+struct node_set comparison_step(struct comparison *self, struct node_set readable,
+                                struct node_set leaders) {
+    struct node_set next = SET_EMPTY;
+    if (set_is_empty(leaders))
+        self->leaderless_us = self->clients->now_us;
+    if (!self->is_active || set_is_empty(leaders) || !set_is_empty(set_and(leaders, self->reading)))
+        return next;
+
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (set_has(self->finished, node))
+            report(self, node, leaders);
+        if (set_has(readable, node) && is_due(self, node))
+            next = set_or(set_with(next, node), leaders);
+    }
+
+    self->finished = SET_EMPTY;
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (set_has(next, node))
+            begin_read(self, node);
+    }
+
+    return next;
+}
