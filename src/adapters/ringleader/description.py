@@ -104,6 +104,7 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "once": " ".join(steps).replace("_", "-"),
         "actions": " ".join(targets),
         "procedures": " ".join(f"{fault}={name}" for fault, name in system.procedures.items()),
+        "preparations": " ".join(f"{fault}={name}" for fault, name in system.preparations.items()),
         "optional-target": " ".join(name for name in targets if targets[name] == "optional"),
         "required-target": " ".join(name for name in targets if targets[name] == "required"),
     }

@@ -4,7 +4,7 @@ import os
 from collections.abc import Iterable, Mapping
 
 from ringleader.errors import Refused, UsageError, attempt, wait_until
-from ringleader.node import NODE, NODES, SHARED_DIR, SPARE, WAS_READY, write_lines
+from ringleader.node import NODE, NODES, SHARED_DIR, SPARE, WAS_READY, Mark, write_lines
 from ringleader.options import Option
 from ringleader.process import WANTED, stop_server
 
@@ -34,6 +34,10 @@ def began_as(*parts: str) -> list[str]:
     """Returns the nodes that have given one of these words to begin_as(). It waits for all."""
     said = {node: wait_until((SHARED_DIR / f"part-{node}").read_text) or "" for node in NODES}
     return [node for node in NODES if said[node].strip() in parts]
+
+
+def is_spare(node: str) -> bool:
+    return bool(Mark(f"spare-{node}"))
 
 
 def require_spare() -> None:

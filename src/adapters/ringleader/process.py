@@ -131,6 +131,7 @@ class Server:
 
     command: Command | Callable[[], Command]  # a function is asked before each start
     restart: str = "no"  # one of RESTART_RULES; a restart comes after a second
+    autostart: bool = True  # if not, it is `exited` until start_again()
     final_statuses: Sequence[int] = ()  # no restart follows these, as by RestartPreventExitStatus=
     stop_signal: int | None = None  # if SIGTERM is not what shuts it down
     # A regular expression for the words with which it refuses its configuration, if these are not
@@ -153,6 +154,10 @@ class Server:
         at once. So it does if the disk fails or is full, and the node is then down until `revive`.
         Otherwise the node stays up with the role `exited`, until a restart or start_again()."""
         signal.signal(signal.SIGTERM, self._stop)
+        if not self.autostart:
+            _EXITED.set()
+            self._wait_until(lambda: WANTED)
+
         while True:
             self._wait_until(lambda: not SPARE)
             if self._is_stopping:

@@ -75,6 +75,8 @@ class System(ABC):
     # Where the system's manual requires an operator: the action for each fault of `survey`, as in
     # {"wipe": "replace"}. It runs right after the repair, on each node that the fault targeted.
     procedures: Mapping[str, str] = {}
+    # Likewise, the action that runs on those nodes before the fault, if the procedure needs one.
+    preparations: Mapping[str, str] = {}
 
     # The shape of the cluster.
     nodes = 3

@@ -254,6 +254,10 @@ class MysqlCluster(MysqlServers):
     def cluster_variables(self) -> Mapping[str, str]:
         return {"MYSQL_HOSTS": f"{{hosts:{PORT}}}"}
 
+    def read_local(self) -> Iterable[int]:
+        with closing(Session(NODE, READ_TIMEOUT_S)) as server:
+            return server.numbers()
+
     @action
     def join(self) -> str:
         """Starts the server of this spare."""

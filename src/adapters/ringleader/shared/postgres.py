@@ -36,6 +36,7 @@ PORT = 5432
 DATA = NODE_DIR / "data"
 SETTINGS_FILE = RUN_DIR / "postgresql.conf"  # outside the data, which standbys copy
 OPERATOR_TIMEOUT_S = 10
+APPLY_DELAY = "recovery_min_apply_delay"
 REFUSAL = (
     r"FATAL:  (?!the database system|terminating)(.+)"
     r"|LOG:  ((?:unrecognized|invalid value|parameter|syntax error|.* outside the valid range).+?)"
@@ -93,7 +94,9 @@ class Session:
         [(is_standby, sender, timeline)] = self.rows(_ROLE_QUERY)
         if not is_standby:
             return Role("leader", timeline)
-        return Role("follower", timeline or None, sender and (node_at(sender) or sender))
+        if not sender:
+            return Role("disconnected")
+        return Role("follower", timeline or None, node_at(sender) or sender)
 
     def is_primary(self) -> bool:
         return not self.value("select pg_is_in_recovery()")
@@ -316,3 +319,6 @@ class PostgresCluster(PostgresServers):
     def role(self) -> Role:
         role = super().role()
         return replace(role, leader=_head_of_cascade(role.leader))
+
+    def read_local(self) -> Iterable[int]:
+        return self.order().numbers()

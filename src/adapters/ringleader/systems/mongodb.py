@@ -96,6 +96,12 @@ def order(*command: object, at: str | Sequence[str] = NODE, **fields: object) ->
             raise Failed(error.details["errmsg"]) from error
 
 
+def read_numbers(hosts: str | Sequence[str], **options: object) -> Iterable[int]:
+    with pymongo.MongoClient(hosts, timeoutMS=5000, **options) as client:
+        rows = client.ringleader.writes.find(batch_size=10**6)
+        return Counter({row["_id"]: row["count"] for row in rows}).elements()
+
+
 def change_members(
     removed: Sequence[str] = (), added: Sequence[str] = (), force: bool = False
 ) -> str:
@@ -124,10 +130,13 @@ class Mongodb(System):
         SECTION.NAME       a setting of mongod.conf, such as setParameter.enableFlowControl
         any other name     for our client's connection string, such as w, journal and timeoutMS
 
+    A delayed secondary is not compared with the primary.
+
     Roles:
-        leader      is writable, as `hello` says
-        candidate   is PRIMARY in rs.status(), which can be 10 s earlier
-        follower    is a secondary; `witness` with priority 0, and `observer` without a vote
+        leader        is writable, as `hello` says
+        candidate     is PRIMARY in rs.status(), which can be 10 s earlier
+        follower      is a secondary; `witness` with priority 0, and `observer` without a vote
+        disconnected  is a secondary that has neither a primary nor a sync source
         arbiter, syncing, rollback, recovering, removed
     """
 
@@ -269,8 +278,16 @@ class Mongodb(System):
         name = ROLES.get(status["myState"], "recovering")
         if name == "follower" and hello.get("passive"):
             name = "observer" if self._voters and NODE not in self._voters else "witness"
+        elif name == "follower" and not (hello.get("primary") or status.get("syncSourceHost")):
+            name = "disconnected"
         leader = node_of(hello.get("primary", ""))
         return Role(name, max(0, status["term"]), None if leader == NODE else leader, self._voters)
+
+    def holds_data(self) -> bool:
+        return not self.member_fields.get("secondaryDelaySecs")
+
+    def read_local(self) -> Iterable[int]:
+        return read_numbers(NODE, directConnection=True, readConcernLevel="local")
 
     def read_settings(self) -> Mapping[str, object]:
         config = order("replSetGetConfig")["config"]
@@ -372,6 +389,4 @@ class ReplicaSetClient(Client):
 
     def read(self) -> Iterable[int]:
         """A primary that has a successor cannot answer a linearizable read."""
-        with pymongo.MongoClient(NODES, readConcernLevel="linearizable", timeoutMS=5000) as client:
-            rows = client.ringleader.writes.find(batch_size=10**6)
-            return Counter({row["_id"]: row["count"] for row in rows}).elements()
+        return read_numbers(NODES, readConcernLevel="linearizable")

@@ -4,15 +4,17 @@ import os
 import shutil
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import closing
+from functools import partial
 
 from ringleader import Client, Failed, Option, Refused, Remedies, Role, action
 from ringleader.client import PrimaryClient
 from ringleader.config import Reason, Rules, seconds
 from ringleader.errors import attempt, failures, wait_until
 from ringleader.formats.mysql import as_lines, is_off, value_of
-from ringleader.membership import began_as, begin_as, successor
+from ringleader.membership import began_as, begin_as, is_spare, successor
 from ringleader.network import Link
 from ringleader.node import (
+    MEMBERS,
     NEAREST,
     NODE,
     NODE_DIR,
@@ -21,6 +23,7 @@ from ringleader.node import (
     RUN_DIR,
     SHARED_DIR,
     SHORT,
+    SPARE,
     WAS_READY,
     Mark,
     log,
@@ -53,6 +56,19 @@ DEFAULTS = {
 
 EMPTY_DATA = SHARED_DIR / "empty-data"
 JOINED = Mark("joined", NODE_DIR)  # from then on the server can join the group by itself
+NO_AUTOSTART = Mark(f"no-autostart-{NODE}")
+
+# The faults of `survey` that restart one member, and those that can get one expelled.
+RESTARTING_FAULTS = "kill", "shutdown", "crash", "server-crash", "clock-failover"
+EXPELLING_FAULTS = (
+    "partition",
+    "partition-outbound",
+    "partition-inbound",
+    "pause",
+    "follower-partition",
+    "link-cut",
+    "unplug",
+)
 
 Group = Mapping[str, tuple[str, str]]  # the state and the role of each member, by its name
 
@@ -82,6 +98,8 @@ class Member(Session):
         state, role = group[self.node()]
         if state != "ONLINE":
             return Role(state.lower())
+        if role != "PRIMARY" and not has_majority(group):
+            return Role("disconnected")
         if role != "PRIMARY":
             primaries = (node for node in group if group[node] == ("ONLINE", "PRIMARY"))
             return Role("follower", leader=next(primaries, None))
@@ -98,6 +116,34 @@ def group_of(node: str) -> Group:
 
 def is_online(node: str) -> bool:
     return group_of(node)[node][0] == "ONLINE"
+
+
+def is_in_group() -> bool:
+    """The others are asked too, because an expelled member takes itself for ONLINE for a while."""
+    group = group_of(NODE)
+    views = (attempt(group_of, node) or {} for node in group)
+    states = [view[NODE][0] for view in views if NODE in view]
+    return 2 * states.count("ONLINE") > len(group)
+
+
+def transactions_of(node: str) -> str:
+    """Returns the GTIDs that a member has executed, or has certified and not yet applied."""
+    received = """select received_transaction_set
+        from performance_schema.replication_connection_status
+        where channel_name = 'group_replication_applier'"""
+    with closing(Member(node)) as member:
+        rows = member.rows("select @@gtid_executed") + member.rows(received)
+    return ",".join(gtids for (gtids,) in rows if gtids)
+
+
+def most_advanced(nodes: Sequence[str]) -> str:
+    """Waits until all answer, and returns the first that has the transactions of all."""
+    sets = wait_until(lambda: {node: transactions_of(node) for node in nodes}, every_s=0.5) or {}
+    union = ",".join(filter(None, sets.values()))
+    for node, gtids in sets.items():
+        if order(f"select gtid_subset('{union}', '{gtids}')")[0][0]:
+            return node
+    raise Refused("no member has all transactions")
 
 
 def leads() -> bool:
@@ -125,7 +171,7 @@ def leave_group() -> None:
         order(statement)
 
 
-def set_up(server: Process) -> None:
+def set_up(server: Process, was_wiped: bool) -> None:
     """What an operator does with a new server. The first ones join one after the other, because a
     group turns away a member while another is joining."""
 
@@ -140,15 +186,15 @@ def set_up(server: Process) -> None:
     founders = began_as("member")
     if not WAS_READY and founders[0] == NODE:
         start_new_group()
-    else:
+    elif not was_wiped:
         wait_for(lambda: WAS_READY or is_online(founders[founders.index(NODE) - 1]))
         order("start group_replication")
 
 
-def set_up_if_new(server: Process) -> None:
+def set_up_if_new(server: Process, was_wiped: bool) -> None:
     try:
         if not JOINED:
-            set_up(server)
+            set_up(server, was_wiped)
     except failures() as error:
         log(f"Replication has not been set up: {error}")
         if not WAS_READY:  # its log says what is wrong with the configuration
@@ -165,13 +211,15 @@ class Mysql(MysqlCluster):
 
     Give each fragment of my.cnf with --config, since !include is not followed. Files that name
     different nodes go to one node each. The command line takes any setting of my.cnf. With
-    group_replication_start_on_boot=off, a member that has restarted waits for `rejoin`.
+    group_replication_start_on_boot=off, a member that has restarted waits for `rejoin`. So does one
+    that has lost its disk.
 
     Roles, each by the member's own account:
-        leader      is PRIMARY and writable, and reaches a majority
-        stuck       the same without a majority
-        candidate   is PRIMARY, and still applies what its predecessor has left
-        follower    is an ONLINE SECONDARY, which may be far behind or cut off
+        leader        is PRIMARY and writable, and reaches a majority
+        stuck         the same without a majority
+        candidate     is PRIMARY, and still applies what its predecessor has left
+        follower      is an ONLINE SECONDARY, and reaches a majority
+        disconnected  the same without a majority
         recovering, error, offline
     """
 
@@ -181,6 +229,7 @@ class Mysql(MysqlCluster):
         "mysql-server pymysql"
     )
     ports = {PORT: "mysql", XCOM_PORT: "xcom"}
+    preparations = {"kill-all": "disable-autostart"}
     remedies = Remedies(
         downtime=f"for a quicker failover, see `{EXPEL_TIMEOUT}`",
         app_waits="Set timeouts for connecting and for reading, and look for the primary after a "
@@ -230,6 +279,13 @@ class Mysql(MysqlCluster):
         stack = value_of(given, "group_replication_communication_stack")
         self.group_port = PORT if stack.lower() == "mysql" else XCOM_PORT
 
+        needs_rejoin = ["wipe"]
+        if is_off(value_of(given, "group_replication_start_on_boot")):
+            needs_rejoin += RESTARTING_FAULTS
+        if value_of(given, "group_replication_autorejoin_tries") == "0":
+            needs_rejoin += EXPELLING_FAULTS
+        self.procedures = {"kill-all": "restart-group", **dict.fromkeys(needs_rejoin, "rejoin")}
+
     def failover_s(self) -> float:
         expel_s = seconds(value_of(self.given(), EXPEL_TIMEOUT, "0" if SHORT else "5"))
         return expel_s + 20 if expel_s else 12
@@ -257,10 +313,11 @@ class Mysql(MysqlCluster):
             "group_replication_recovery_get_public_key": "on",
             **({EXPEL_TIMEOUT: 0} if SHORT else {}),
         }
-        waits = [] if JOINED else ["--group-replication-start-on-boot=off"]
+        waits = [] if JOINED and not NO_AUTOSTART else ["--group-replication-start-on-boot=off"]
         return [*self.command([*as_lines(ours), *self.given()]), *AS_ROOT, *waits]
 
     def start(self) -> int:
+        on_start = partial(set_up_if_new, was_wiped=bool(WAS_READY) and not SPARE)
         begin_as("spare" if self.spare else "member")
         if not JOINED:
             shutil.rmtree(DATA, ignore_errors=True)
@@ -269,8 +326,7 @@ class Mysql(MysqlCluster):
 
         os.environ["MYSQLD_PARENT_PID"] = str(os.getpid())  # it may exit for a restart, as a clone
         serve_health_check(leads)
-        server = Server(self._server_command, self.restart, refusal=REFUSAL, on_start=set_up_if_new)
-        return server.run()
+        return Server(self._server_command, self.restart, refusal=REFUSAL, on_start=on_start).run()
 
     # ---- watching ----
 
@@ -321,10 +377,44 @@ class Mysql(MysqlCluster):
 
     @action
     def rejoin(self) -> str:
-        """STOP GROUP_REPLICATION, and START GROUP_REPLICATION"""
+        """STOP GROUP_REPLICATION, and START GROUP_REPLICATION, unless the member is in the group
+
+        See "Adding Instances to the Group" and "Auto-Rejoin" in the manual."""
+        wait_until(lambda: JOINED and group_of(NODE), every_s=0.3)
+        if is_in_group():
+            return f"{NODE} is in the group, so nothing was done"
+
         leave_group()
         order("start group_replication")
         return f"{NODE} has started replication"
+
+    @action
+    def disable_autostart(self) -> str:
+        """Sets group_replication_start_on_boot=off, as the manual asks for `restart-group`. That
+        would otherwise wait until the members give up looking for the old group."""
+        NO_AUTOSTART.set()
+        return f"replication no longer starts by itself on {NODE}"
+
+    @action
+    def restart_group(self) -> str:
+        """Call it on all nodes after all were down. The member with the most transactions starts a
+        new group, and the others rejoin one after the other.
+
+        See "Restarting a Group" in the manual."""
+        members = [node for node in MEMBERS if not is_spare(node)]
+        if NODE not in members:
+            return f"{NODE} is a spare, so nothing was done"
+        if any(attempt(is_online, node) for node in members):
+            return self.rejoin()
+
+        leave_group()
+        first = most_advanced(members)
+        if first == NODE:
+            return self.bootstrap()
+
+        earlier = first, *members[: members.index(NODE)]
+        wait_until(lambda: all(map(is_online, earlier)), every_s=0.5)
+        return self.rejoin()
 
 
 class GroupClient(PrimaryClient):

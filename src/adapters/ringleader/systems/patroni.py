@@ -13,7 +13,7 @@ from dataclasses import replace
 from typing import Any
 
 from ringleader import Failed, Library, Option, Refused, Role, UsageError, action
-from ringleader.config import Tree, for_this_node, merged, yaml
+from ringleader.config import Tree, for_this_node, merged, seconds, yaml
 from ringleader.errors import wait_until
 from ringleader.formats.patroni import TIMEOUTS, as_flags, at, is_yaml, read_config, read_overrides
 from ringleader.formats.postgres import HBA_LINES, is_on, parse_files, program, server_files
@@ -33,6 +33,7 @@ from ringleader.node import (
     RUN_DIR,
     SHORT,
     WAS_READY,
+    Mark,
     fence,
     log,
     write_lines,
@@ -43,6 +44,7 @@ from ringleader.proxy import Proxy, http_check
 from ringleader.shared import etcd
 from ringleader.shared.http import ask_http
 from ringleader.shared.postgres import (
+    APPLY_DELAY,
     DATA,
     PORT,
     REFUSAL,
@@ -57,6 +59,8 @@ from ringleader.shared.postgres import (
 API_PORT = 8008
 WATCHDOG_DEVICE = RUN_DIR / "watchdog"
 PARAMETERS = "postgresql.parameters."
+ETCD_FAILED = Mark("etcd-failed", RUN_DIR)
+ETCD_JOIN_FLAGS = RUN_DIR / "etcd-join-flags"  # from the action `replace-etcd`
 
 LOCAL_DEFAULTS = {
     "scope": "ring",
@@ -112,11 +116,15 @@ def start_etcd(founders: Sequence[str]) -> Process:
     if process.returncode is None:
         return process
 
-    others = [node for node in founders if node != NODE]
-    if not WAS_READY or not others:
+    if not WAS_READY or len(founders) == 1:
         raise Failed("etcd does not start")
+
     shutil.rmtree("etcd", ignore_errors=True)  # the others know it, but it has lost its disk
-    return spawn_etcd(founders, *wait_until(lambda: etcd.replace_etcd_member(others)) or ())
+    log(f"etcd cannot rejoin without its data. It needs `call replace-etcd {NODE}`.")
+    ETCD_FAILED.set()
+    wait_until(ETCD_JOIN_FLAGS.exists)
+    ETCD_FAILED.clear()
+    return spawn_etcd(founders, *ETCD_JOIN_FLAGS.read_text().split())
 
 
 def run_watchdog(pipe: int) -> None:
@@ -164,13 +172,14 @@ class Patroni(PostgresCluster):
 
     The command line takes the dynamic settings, as `patronictl edit-config --set` does, and those
     of the sections tags, watchdog and log. Without a file, an old primary is rewound or copied
-    anew, as in Debian's template.
+    anew, as in Debian's template. A delayed standby is not compared with the primary.
 
     Roles:
-        leader      its database is not in recovery, whoever holds the lock; the term is the
-                    timeline
-        follower    follows the primary from which its WAL really comes
-        witness     runs only etcd; with etcd=apart it is `store` or `store-leader`
+        leader        its database is not in recovery, whoever holds the lock; the term is the
+                      timeline
+        follower      follows the primary from which its WAL really comes
+        disconnected  is a standby that streams no WAL
+        witness       runs only etcd; with etcd=apart it is `store` or `store-leader`
     """
 
     title = "PostgreSQL with Patroni"
@@ -181,6 +190,7 @@ class Patroni(PostgresCluster):
     ports = {PORT: "postgres", etcd.PEER_PORT: "etcd", etcd.CLIENT_PORT: "http", API_PORT: "http"}
     manager_pattern = "patroni patroni.yml"
     has_fencing = True
+    procedures = {"wipe": "replace-etcd"}
     proxy = Proxy(PORT, http_check("/primary"), API_PORT)
     remedies = replace(
         PostgresCluster.remedies,
@@ -341,6 +351,10 @@ class Patroni(PostgresCluster):
         leads = status.get("leader") == status["header"]["member_id"]
         return Role("store-leader" if leads else "store")
 
+    def holds_data(self) -> bool:
+        given = merged(self.dynamic, self.member)
+        return not seconds(at(given, f"postgresql.recovery_conf.{APPLY_DELAY}"))
+
     def _lacks_synchronous_standby(self, members: Sequence[Tree]) -> bool:
         mode = self.dynamic.get("synchronous_mode")
         unfit = "nosync", "nofailover", "replicatefrom"
@@ -399,6 +413,24 @@ class Patroni(PostgresCluster):
     def reinit(self) -> str:
         """patronictl reinit --force"""
         return str(ask_patroni("/reinitialize", {"force": True}))
+
+    @action
+    def replace_etcd(self) -> str:
+        """etcdctl member remove and member add, if this node's etcd has lost its disk
+
+        See "Replace a failed machine" in etcd's guide to runtime reconfiguration."""
+        founders = self._etcd_nodes()
+        if NODE not in founders:
+            return f"{NODE} runs no etcd, so nothing was done"
+
+        wait_until(lambda: ETCD_FAILED or etcd_serves(NODE))
+        if not ETCD_FAILED:
+            return f"etcd runs on {NODE}, so nothing was done"
+
+        others = [node for node in founders if node != NODE]
+        write_lines(ETCD_JOIN_FLAGS, etcd.replace_etcd_member(others))
+        wait_until(lambda: etcd_serves(NODE))
+        return f"{NODE} is a new member of etcd"
 
     @action
     def maintenance_on(self) -> str:

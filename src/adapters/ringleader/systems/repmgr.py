@@ -28,6 +28,7 @@ from ringleader.process import WANTED, Process, has_exited, output, run_manager,
 from ringleader.proxy import Proxy, http_check
 from ringleader.shared.health_check import CHECK_PORT, serve_health_check
 from ringleader.shared.postgres import (
+    APPLY_DELAY,
     DATA,
     PORT,
     PostgresCluster,
@@ -40,6 +41,18 @@ from ringleader.systems import _remote_shell as remote_shell
 
 CONFIGURATION = RUN_DIR / "repmgr.conf"
 REPMGRD_WANTED = Mark("repmgrd-wanted", RUN_DIR)
+NO_AUTOSTART = Mark(f"no-autostart-{NODE}")
+
+# The faults of `survey` that can leave an old primary behind, stopped or running.
+STOPPING_FAULTS = "kill", "shutdown", "crash", "server-crash", "full-disk", "clock-failover"
+ISOLATING_FAULTS = (
+    "partition",
+    "partition-outbound",
+    "partition-inbound",
+    "pause",
+    "link-cut",
+    "unplug",
+)
 
 TIMEOUTS = {"reconnect_attempts": 6, "reconnect_interval": 10, "monitor_interval_secs": 2}
 SHORT_SETTINGS = {
@@ -57,6 +70,10 @@ OWN_NAMES = {"node_id", "node_name", *REPORTED}  # by which a repmgr.conf is kno
 
 def id_of(node: str) -> int:
     return NODES.index(node) + 1
+
+
+def has_data() -> bool:
+    return (DATA / "PG_VERSION").exists()
 
 
 def command_line(name: str, *words: object) -> str:
@@ -117,10 +134,15 @@ class Repmgr(PostgresCluster):
 
     The command line takes the settings of repmgr.conf, and after `postgresql.` those of PostgreSQL.
 
+    `survey` keeps a failed primary stopped until it has been rejoined. If PostgreSQL starts at boot
+    on your hosts, as Debian's does, it returns as a second primary: `kill` and `revive` in a
+    scenario show that. A delayed standby is not compared with the primary.
+
     Roles:
-        leader      its database is not in recovery; the term is the timeline
-        follower    follows the primary from which its WAL really comes
-        witness     is a witness server
+        leader        its database is not in recovery; the term is the timeline
+        follower      follows the primary from which its WAL really comes
+        disconnected  is a standby that streams no WAL
+        witness       is a witness server
     """
 
     title = "PostgreSQL with repmgr"
@@ -130,6 +152,8 @@ class Repmgr(PostgresCluster):
     ports = {PORT: "postgres", remote_shell.PORT: "shell"}
     manager_pattern = "--daemonize=false"
     proxy = Proxy(PORT, http_check("/"), CHECK_PORT)
+    preparations = dict.fromkeys(STOPPING_FAULTS, "disable-autostart")
+    procedures = dict.fromkeys((*STOPPING_FAULTS, *ISOLATING_FAULTS, "wipe"), "recover")
     remedies = replace(
         PostgresCluster.remedies,
         lost_writes="see `synchronous_standby_names`",
@@ -268,6 +292,7 @@ class Repmgr(PostgresCluster):
 
         server = self.server(self.parameters)
         server.on_start = self._register_if_new
+        server.autostart = not NO_AUTOSTART
         return server.run()
 
     def _start_postgres(self) -> None:
@@ -291,7 +316,7 @@ class Repmgr(PostgresCluster):
             REPMGRD_WANTED.set()
 
     def restart_server(self) -> None:
-        if wait_until(has_exited, timeout_s=5):
+        if not NO_AUTOSTART and wait_until(has_exited, timeout_s=5):
             self._start_postgres()
 
     def restart_manager(self) -> int:
@@ -303,6 +328,9 @@ class Repmgr(PostgresCluster):
     def role(self) -> Role:
         role = super().role()
         return Role("witness") if KIND == "witness" else role
+
+    def holds_data(self) -> bool:
+        return not seconds(self.parameters.get(APPLY_DELAY))
 
     def is_complete(self) -> bool:
         query = "select count(distinct node_id) from repmgr.events where event = 'repmgrd_start'"
@@ -338,6 +366,17 @@ class Repmgr(PostgresCluster):
         wait_until(lambda: self.records(primary).value(query, primary), timeout_s=5)
         return primary
 
+    def _is_superseded(self) -> bool:
+        """Tells whether another primary has taken over from this stopped or running server."""
+        own = None if has_exited() else self.order().role()
+        if own and own.name != "leader":
+            return False
+
+        # Links that were just repaired may need a moment.
+        wait_until(lambda: len(self._roles_of_others()) == len(MEMBERS) - 1, timeout_s=10)
+        primaries = (role for role in self._roles_of_others().values() if role.name == "leader")
+        return any(not own or int(role.term or 0) > int(own.term or 0) for role in primaries)
+
     # ---- actions ----
 
     @action
@@ -370,7 +409,7 @@ class Repmgr(PostgresCluster):
     @action
     def rejoin(self) -> str:
         """node rejoin --force-rewind, or `clone` on a node that has lost its disk"""
-        if not (DATA / "PG_VERSION").exists():
+        if not has_data():
             return self.clone()
 
         primary = self._other_primary()
@@ -400,6 +439,32 @@ class Repmgr(PostgresCluster):
         self._register_with(source)
         self._want_repmgrd()
         return f"{NODE} follows {source}"
+
+    @action
+    def disable_autostart(self) -> str:
+        """From now on `revive` leaves PostgreSQL stopped, as with `manual` in start.conf."""
+        NO_AUTOSTART.set()
+        return f"PostgreSQL no longer starts by itself on {NODE}"
+
+    @action
+    def recover(self) -> str:
+        """Rejoins a primary that was replaced, or clones it if it cannot be rewound. If no other
+        node has taken over, it only starts a stopped server.
+
+        repmgrd never reintegrates a failed primary: see "repmgr node rejoin" in the manual."""
+        wait_until(lambda: has_exited() or self.order())
+        if not has_data():
+            return f"{self.clone(wait_until(self._other_primary))} after `standby clone`"
+
+        if KIND == "member" and self._is_superseded():
+            if rejoined := attempt(self.rejoin):
+                return f"{rejoined} after `node rejoin`"
+            return f"{self.clone()} after `standby clone`, because `node rejoin` failed"
+
+        if not has_exited():
+            return f"{NODE} was not replaced, so nothing was done"
+        self._start_postgres()
+        return f"{NODE} was not replaced, and has been started"
 
     @action
     def maintenance_on(self) -> str:
