@@ -36,6 +36,7 @@ from ringleader.process import (
     require,
     server_pid,
     start_again,
+    stop_server,
 )
 from ringleader.proxy import proxies
 from ringleader.shared.health_check import serve_health_check
@@ -132,6 +133,7 @@ class Galera(MysqlCluster):
     kinds = ("arbiter",)
     has_many_leaders = True
     ports = {PORT: "mysql", 4567: "galera", 4568: "galera-ist", 4444: "galera-sst"}
+    procedures = {"full-disk": "rejoin"}
     remedies = Remedies(
         downtime="to drop a silent member sooner, see `evs.suspect_timeout`",
         app_waits="Set timeouts for connecting and for reading, and try another member after a "
@@ -324,6 +326,19 @@ class Galera(MysqlCluster):
             saved = SAVED_STATE.read_text().replace("bootstrap: 0", "bootstrap: 1")
             write_lines(SAVED_STATE, saved.splitlines())
         return self.bootstrap()
+
+    @action
+    def rejoin(self) -> str:
+        """Restarts a server that has left the cluster because it could not apply a transaction.
+
+        Galera's inconsistency voting evicts it, and it does not return by itself."""
+        status = attempt(status_of, NODE) or {}
+        if status.get("wsrep_cluster_status") != "Disconnected":
+            return f"{NODE} is not disconnected, so nothing was done"
+
+        stop_server()
+        start_again()
+        return f"{NODE} had left the cluster, and has been restarted"
 
     @action
     def desync(self) -> str:

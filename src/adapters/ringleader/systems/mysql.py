@@ -390,8 +390,8 @@ class Mysql(MysqlCluster):
 
     @action
     def disable_autostart(self) -> str:
-        """Sets group_replication_start_on_boot=off, as the manual asks for `restart-group`. That
-        would otherwise wait until the members give up looking for the old group."""
+        """Sets group_replication_start_on_boot=off, so that a later `restart-group` need not wait
+        until the members give up looking for the old group."""
         NO_AUTOSTART.set()
         return f"replication no longer starts by itself on {NODE}"
 
