@@ -1,6 +1,7 @@
 """etcd, beyond the conformance suite."""
 
 import os
+import re
 import sys
 
 import pytest
@@ -100,3 +101,20 @@ def test_a_returning_follower_deposes_the_leader_only_without_pre_vote(cli, pre_
 
     assert run["exit"] == code
     assert run.has_failure("expect stable for 3s") == (code == FAIL)
+
+
+def test_an_exited_server_fails_with_its_reason_on_any_machine(cli):
+    scenario = """
+        kill C
+        wipe C
+        revive C
+        expect role C exited within 90s
+        expect ready within 1s
+    """
+    cli.write("wiped.ring", scenario)
+    run = cli.runs("run wiped.ring", "-- etcd", RINGLEADER_ASSUME_QUIET="")["wiped"]
+
+    assert run["exit"] == FAIL
+    assert re.search(r"C exited with status [12]: .*(bootstrapped|tocommit)", run["failures"][0])
+    assert "C is back" not in cli.explain(run.trace, "-v")
+    assert "check-members A B" in [event["text"] for event in run.events("command")]

@@ -10,6 +10,23 @@ pytestmark = pytest.mark.needs("redis")
 REDIS_CONF = "tests/data/configs/redis.conf"
 SENTINEL_CONF = "tests/data/configs/sentinel.conf"
 
+LOCKED_OUT = """#!/usr/bin/env python3
+from ringleader import action
+from ringleader.systems.redis import Redis
+
+
+class LockedOut(Redis):
+    settings = {"repl-diskless-sync-delay": 0}
+
+    @action
+    def forget_password(self):
+        self.order().config_set("masterauth", "wrong")
+        return self.order().client_kill_filter(_type="master")
+
+
+LockedOut.main()
+"""
+
 
 class TestPartition:
     """An isolated master goes on acknowledging writes while another is elected."""
@@ -212,3 +229,28 @@ def test_a_switchover_loses_writes_and_needs_a_sentinel(cli):
     assert re.search("is done: the Sentinel on . has begun a failover", story)
     assert re.search("fails with status 1: no Sentinel names . as the master", story)
     assert story.count("'s manager starts again") == 3
+
+
+def test_a_replica_that_applies_no_write_fails_the_final_check(cli):
+    """C does not know a command of its master, like an older version. Its link stays up."""
+    system = "redis 'C:--rename-command=HINCRBY OTHERNAME'"
+    run = cli.run(f"--timeouts short --set patience=30s -- {system}", "expect ready A B within 90s")
+    again = cli(f"explain {run.trace}")
+
+    assert run["expectations"] == {"met": 1, "failed": 0}
+    assert run["exit"] == again.returncode == FAIL
+    assert re.search(r"C lacks ([\d,]+) of the leader's \1 writes", run["failures"][0])
+
+
+def test_a_replica_that_cannot_sync_again_is_not_ready(cli):
+    cli.write("locked_out.py", LOCKED_OUT)
+    scenario = """
+        expect ready within 90s
+        call forget-password C
+        expect log C "Unable to AUTH" within 60s
+        expect ready C within 20s
+    """
+    run = cli.run("-- ./locked_out.py", scenario)
+
+    assert [event["met"] for event in run.events("expect")] == [True, True, False]
+    assert run.has_failure("C is disconnected: its link to the master is down: Unable to AUTH")

@@ -58,6 +58,20 @@ def _duration(seconds: float) -> str:
     return f"{round(1000 * seconds)}ms"
 
 
+def _whole_seconds(time_s: float) -> str:
+    return f"{min(math.ceil(time_s), _LONGEST_FAILOVER_S)}s"
+
+
+def _checks_replicas(system: System) -> bool:
+    """A built-in read_local() cannot know where the client of a user's subclass writes."""
+    if not system.defines("read_local"):
+        return system.defines("check_replication")
+
+    ours = f"{__package__}."
+    is_built_in = system.read_local.__module__.startswith(ours)
+    return not is_built_in or system.client.__module__.startswith(ours)
+
+
 def _driver_name(driver: Library | str) -> str:
     if isinstance(driver, str):
         return driver
@@ -90,7 +104,8 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "voters": " ".join(system.voters),
         "leaders": system.has_many_leaders and "many",
         "durable-terms": not system.has_durable_terms and "no",
-        "failover": system.defines("failover_s") and f"{min(math.ceil(system.failover_s()), _LONGEST_FAILOVER_S)}s",
+        "failover": system.defines("failover_s") and _whole_seconds(system.failover_s()),
+        "failover-retry": system.retry_s() and _whole_seconds(system.retry_s()),
         "detector": system.detector,
         "detector-timeout": system.detector_timeout,
         "overlap": system.overlap_s and _duration(system.overlap_s),
@@ -117,7 +132,7 @@ def _client_lines(system: System) -> dict[str, object]:
         "client": _driver_name(system.driver) or "the file's client",
         "client-timeout": system.driver and _duration(system.client_timeout_s),
         "outside-client": system.has_outside_client,
-        "replica": system.defines("read_local") or system.defines("check_replication"),
+        "replica": _checks_replicas(system),
         "lookup": system.has_lookup,
         "stores-data": not system.stores_data and "no",
     }

@@ -37,7 +37,10 @@ _PID_FILE = RUN_DIR / "server.pid"
 _EXIT_FILE = RUN_DIR / "server.exit"
 
 # How servers mark the line that explains an exit, the most telling first.
-_FATAL_PATTERNS = (r'(?i:\b(fatal|panic|critical)[]:" ])| C \| |"s":"F"|\[FTL]', r'(?i)\berror[]:" ]')
+_FATAL_PATTERNS = (
+    r'(?i:\b(fatal|panic|critical)[]:" ])| C \| |"s":"F"|\[FTL]',
+    r'(?i)\berror[]:" ]',
+)
 _LOG_TAIL_BYTES = 64 * 1024
 
 
@@ -107,7 +110,7 @@ def fatal_line(text: str) -> str:
     """Returns the line of a log that best explains why its server has exited."""
     lines = [line for line in text.splitlines() if re.match(r"(?!client: )\S+ ", line)][-50:]
     found = (line for mark in _FATAL_PATTERNS for line in lines[::-1] if re.search(mark, line))
-    line = next(found, lines[-1] if lines else "")
+    line = re.sub(r"^\d{4}[-/\d]+[ T]+[\d:.,]+Z? +", "", next(found, lines[-1] if lines else ""))
 
     # A structured line begins with fields that would crowd out its message.
     return ": ".join(re.findall(r'"(?:msg|error)":"((?:[^"\\]|\\.)*)"', line)) or line

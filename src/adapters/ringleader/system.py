@@ -153,6 +153,11 @@ class System(ABC):
         """Returns about how long a failover takes, with the timeouts that are in force."""
         return 10
 
+    def retry_s(self) -> float:
+        """Returns how long the system waits after a failed attempt to fail over, such as a split
+        vote, if that is much longer than failover_s(). Deadlines allow for one such wait."""
+        return 0
+
     def variables(self) -> Mapping[str, str]:
         """Returns the environment in which an application or service finds the system. {host} is
         one node or the proxy, {hosts} and {hosts:PORT} are all, and {shared} is SHARED_DIR."""

@@ -1022,6 +1022,12 @@ void condition_explain(const struct condition *self, const struct condition_watc
         add_unhealthy(state, unhealthy(self, watch, state, now_us), now_us, out);
     else if (self->kind == CONDITION_READY)
         recovery_add_unready(state, who, now_us, out);
+    else if (health_checks(state) != NULL &&
+             (self->kind == CONDITION_ROLE || condition_has(self, NEEDS_LEADER)))
+        add_unhealthy(
+            state,
+            set_and(set_and(who, state_awake(state)), health_checks(state)->broken(state, now_us)),
+            now_us, out);
     if (judge->explain != NULL && !means_nobody(who, among))
         judge->explain(&query, watch, out);
 

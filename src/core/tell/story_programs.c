@@ -160,7 +160,7 @@ static void on_role(struct story *self, const struct state *before, const struct
     const char *word = event->role_name;
     const bool is_no_answer = before->subject->is_polled && role_is_unanswered(word);
 
-    if (own->is_returning && !is_no_answer) {
+    if (own->is_returning && !is_no_answer && !text_equal(word, ROLE_NAME_EXITED)) {
         own->is_returning = false;
         add_word(self, before, event, STORY_BACK, "");
     }

@@ -15,6 +15,7 @@
 #include "unit/notation.h"
 
 static struct monitor monitor;
+static const char *repeated_error; /* in the events of the application */
 
 static void put(enum event_kind kind, uint8_t node, int t_ms) {
     struct event event;
@@ -23,6 +24,8 @@ static void put(enum event_kind kind, uint8_t node, int t_ms) {
         event.role = ROLE_LEADER;
     if (kind == EVENT_LEASE)
         event.lease_until_us = TIME_NEVER;
+    if (kind == EVENT_BUSY)
+        event.core_wait_us = event.t_us;
     monitor_event(&monitor, &event);
 }
 
@@ -32,6 +35,7 @@ static void every_2s(enum system_event_kind kind, int from_ms, int until_ms) {
         system_event_make(&event, MS(t_ms), kind, NODE_NONE);
         system_event(&event)->printed_us = event.t_us;
         system_event(&event)->server = NODE_NONE;
+        text_copy(event.own_text, sizeof event.own_text, repeated_error);
         monitor_event(&monitor, &event);
     }
 }
@@ -45,6 +49,7 @@ static void begin(int64_t max_downtime_us) {
     header.elect.timers.vote_timeout_us = MS(1000);
     system_setup(&header)->has_app = true;
     monitor_init(&monitor, &header, NULL);
+    repeated_error = "";
 
     put(EVENT_START, A, 0);
     put(EVENT_START, B, 0);
@@ -95,6 +100,16 @@ TEST(it_has_two_minutes_in_which_the_cluster_serves) {
     assert_string_equal(
         verdict_reason(&failed, NULL).data,
         "the cluster served again after 190.0 s, your application not within 120 s");
+}
+
+TEST(load_excuses_its_silence_but_not_its_errors) {
+    for (int has_errors = 0; has_errors <= 1; has_errors++) {
+        begin(0);
+        repeated_error = has_errors ? "READONLY" : "";
+        every_2s(SYSTEM_EVENT_APP_UNSERVED, 14000, 140000);
+        put(EVENT_BUSY, NODE_NONE, 140000);
+        assert_int_equal(verdict().exit, has_errors ? EXIT_VIOLATED : EXIT_INCONCLUSIVE);
+    }
 }
 
 TEST(an_outage_of_the_cluster_is_not_blamed_on_it) {

@@ -53,6 +53,8 @@ struct system_setup {
     bool has_slow_timeouts;           /* short ones would save much time; not in a trace */
     bool counts_impacts;              /* see impact.h */
     int64_t given_patience_us;        /* --set patience, which a trace otherwise lacks; or 0 */
+    bool is_failover_assumed; /* P is our default: neither the user nor the system has stated it */
+    int64_t retry_us; /* the system waits this long after a failed attempt to fail over; or 0 */
 
     /* For a real system (assets/manual/systems.md), which may be the store of a service. */
     bool has_clients;        /* each member has a client that writes */
@@ -93,8 +95,7 @@ struct system_setup {
     bool tells_settings;                              /* its file has the verb `settings` */
     char outside_client[4], lookup[4];                /* "yes" or "no" */
     int64_t failover_us;                              /* how long a failover takes, P */
-    bool is_failover_assumed; /* P is our default: neither the user nor the system has stated it */
-    int64_t lease_us;         /* --lease of a service */
+    int64_t lease_us;                                 /* --lease of a service */
     bool movable_clocks; /* the members are traced, so that `clock` works; a scenario implies it */
     /* The actions that may be given a target, and those that must. */
     char optional_target[ACTION_LIST_BYTES], required_target[ACTION_LIST_BYTES];
@@ -144,6 +145,9 @@ bool header_has_many_primaries(const struct trace_header *header);
 
 /* Is the program known to work in separate jobs? */
 bool header_is_scheduled(const struct trace_header *header);
+
+/* How long a failover or a recovery may take: --set patience, or else 4 P, 30 s and one retry. */
+int64_t header_deadline_us(const struct trace_header *header);
 
 /* Can lost writes fail the run? */
 bool header_limits_losses(const struct trace_header *header);

@@ -192,7 +192,7 @@ class RedisServers(System):
         return "syncing" if never_synced or info.get("master_sync_in_progress") else "disconnected"
 
     def watch_log(self, line: str) -> None:
-        """Saves the first warning of each attempt to sync, since INFO does not say why one fails."""
+        """Saves the first warning of each attempt to sync, as INFO does not say why one fails."""
         if "sync started" in line:
             self._is_syncing = True
         elif "Finished with success" in line or "Successful partial resync" in line:

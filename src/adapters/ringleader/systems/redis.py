@@ -189,6 +189,11 @@ class Redis(RedisServers):
         down_after = value_of(self.sentinel_lines(), "sentinel down-after-milliseconds") or 30_000
         return 1.1 * seconds(down_after, unit_s=0.001) + 1.8
 
+    def retry_s(self) -> float:
+        """After a split vote, each Sentinel waits for twice its failover-timeout."""
+        timeout = value_of(self.sentinel_lines(), "sentinel failover-timeout") or 180_000
+        return 2 * seconds(timeout, unit_s=0.001)
+
     def cluster_variables(self) -> Mapping[str, str]:
         password = value_of(self.their_sentinel, "requirepass")
         return {
@@ -275,7 +280,9 @@ class Redis(RedisServers):
         if NODE not in MEMBERS:
             return Server(self._sentinel_command(), refusal=REFUSAL, on_start=self._tune).run()
         command = [self.program, "redis.conf"]
-        return Server(command, "always", refusal=REFUSAL, on_start=self._add_sentinel, on_line=self.watch_log).run()
+        return Server(
+            command, "always", refusal=REFUSAL, on_start=self._add_sentinel, on_line=self.watch_log
+        ).run()
 
     def _sentinel_command(self) -> list[str]:
         """It gets a log of its own: a silent Redis beside a Sentinel that talks is a sign."""

@@ -8,7 +8,6 @@
 #include "core/judge/violations.h"
 #include "core/scenario/recovery.h"
 #include "core/trace/command.h"
-#include "core/trace/cuts.h"
 #include "core/trace/state.h"
 #include "core/trace/state_faults.h"
 #include "systems/subject/judge/judges.h"
@@ -19,13 +18,6 @@
 #include "systems/subject/trace/packet_rules.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
-
-static int64_t timeout_us(const struct monitor *monitor) {
-    enum { FAILOVERS = 4, MARGIN_S = 30 };
-    const int64_t given_us = system_setup(&monitor->header)->given_patience_us;
-    const int64_t failover_us = monitor->state.elect.timers.vote_timeout_us;
-    return given_us > 0 ? given_us : FAILOVERS * failover_us + MARGIN_S * US_PER_S;
-}
 
 /* ---- which members ---- */
 
@@ -125,7 +117,7 @@ static bool update(struct monitor *monitor, int64_t now_us) {
         return false;
 
     if (self->stage == MEMBER_CHECK_NEEDS_LEADER)
-        self->deadline_us = time_plus(now_us, timeout_us(monitor));
+        self->deadline_us = time_plus(now_us, header_deadline_us(&monitor->header));
     self->unhealthy = health_unhealthy(&monitor->state, members_to_check(monitor, side, now_us),
                                        self->requested_us, now_us);
     self->stage = set_is_empty(self->unhealthy) ? MEMBER_CHECK_DECIDED : MEMBER_CHECK_WAITING;
@@ -174,7 +166,7 @@ void judge_members_time(struct monitor *monitor, int64_t now_us) {
 
     struct text text =
         violations_add_overdue(&monitor->found, self->deadline_us, PROPERTY_M1, "after %s, ",
-                               short_seconds(timeout_us(monitor)).data);
+                               short_seconds(header_deadline_us(&monitor->header)).data);
     describe_unhealthy(monitor, &text);
     self->stage = MEMBER_CHECK_DECIDED;
 }
@@ -183,7 +175,8 @@ struct timed_failure judge_members_span(const struct monitor *monitor) {
     const struct member_check *self = &system_monitor(monitor)->members;
     if (!set_is_empty(set_and(self->unhealthy, health_broken(&monitor->state, self->deadline_us))))
         return TIMED_FAILURE_CERTAIN;
-    return judge_busy_missed(timeout_us(monitor), self->deadline_us, OVERDUE_UNSEEN);
+    return judge_busy_missed(header_deadline_us(&monitor->header), self->deadline_us,
+                             OVERDUE_UNSEEN);
 }
 
 /* ---- at the end of a run ---- */

@@ -66,7 +66,8 @@ void system_file_warn_of_keys(const struct system_file *file) {
         "user",          "kinds",           "leaders",          "outside-client",
         "lookup",        "optional-target", "required-target",  "config",
         "settings",      "check-options",   "client-timeout",   "stores-data",
-        "durable-terms", "detector",        "detector-timeout", "replica"
+        "durable-terms", "detector",        "detector-timeout", "replica",
+        "failover-retry"
     };
     static bool has_warned;
     if (has_warned || file->is_class)

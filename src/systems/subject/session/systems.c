@@ -183,6 +183,17 @@ static enum err choose_for_clients(const struct system_file *file, const struct 
     return ERR_NONE;
 }
 
+/* Leaves *out_us as it is if the file has no such line. */
+static enum err read_duration(const struct system_file *file, const char *key, int64_t *out_us,
+                              struct err_info *info) {
+    const struct head_value value = system_file_value(file, key);
+    if (value.data[0] == '\0' || text_parse_duration(value.data, strlen(value.data), out_us))
+        return ERR_NONE;
+
+    return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: expected " DURATION_SYNTAX,
+                        system_file_value(file, "system").data, key, value.data);
+}
+
 /* Notes whose client writes, and what the file says of its own. */
 static enum err identify_client(const struct system_file *file, struct system_setup *setup,
                                 struct err_info *info) {
@@ -190,16 +201,10 @@ static enum err identify_client(const struct system_file *file, struct system_se
     if (!setup->has_clients || setup->has_users_client)
         return ERR_NONE;
 
-    const struct head_value name = system_file_value(file, "client"),
-                            timeout = system_file_value(file, "client-timeout");
+    const struct head_value name = system_file_value(file, "client");
     text_copy(setup->driver, sizeof setup->driver, text_equal(name.data, "yes") ? "" : name.data);
     setup->stores_nothing = text_equal(system_file_value(file, "stores-data").data, "no");
-    if (timeout.data[0] == '\0' ||
-        text_parse_duration(timeout.data, strlen(timeout.data), &setup->driver_timeout_us))
-        return ERR_NONE;
-
-    return err_describe(info, ERR_USAGE, "%s: `# client-timeout: %s`: expected " DURATION_SYNTAX,
-                        system_file_value(file, "system").data, timeout.data);
+    return read_duration(file, "client-timeout", &setup->driver_timeout_us, info);
 }
 
 /* Fills in which clients the run has, and checks that they can do what the settings ask for. */
@@ -353,7 +358,7 @@ static enum err read_defaults(const struct system_file *file, struct system_setu
     const bool has_default_timeouts = !can_shorten || !text_equal(setup->timeouts, "short");
     text_copy(setup->timeouts, sizeof setup->timeouts, has_default_timeouts ? "default" : "short");
 
-    enum err err = ERR_NONE;
+    enum err err = read_duration(file, "failover-retry", &setup->retry_us, info);
     system_setup(own)->failover_us = SYSTEM_FAILOVER_US;
     for (size_t i = 0; err == ERR_NONE && i < COUNT_OF(defaults); i++)
         err = system_file_default(file, defaults[i], has_default_timeouts, own, info);
@@ -374,6 +379,7 @@ static void take_defaults(struct programs *programs, struct programs own) {
         /* A store of several nodes adds its own failover to that of the service. */
         failover_us = (setup->lease_us > 0 ? setup->lease_us : SERVICE_LEASE_US) +
                       (setup->store_nodes > 1 ? failover_us : 0);
+        setup->retry_us = setup->store_nodes > 1 ? setup->retry_us : 0;
         setup->store_has_many_leaders = programs_have_many_leaders(&own);
     } else if (set_is_empty(programs->voters)) {
         programs->voters = own.voters;

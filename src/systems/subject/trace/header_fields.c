@@ -18,6 +18,7 @@ const struct json_field system_setup_fields[] = {
     FIELD("timeouts", TEXT, timeouts, SET),
     FIELD("failover_assumed", BOOL, is_failover_assumed, SET),
     POSITIVE_TIME("patience_us", given_patience_us, SET),
+    POSITIVE_TIME("retry_us", retry_us, SET),
     FIELD("clients", BOOL, has_clients, SET),
     FIELD("outside_client", BOOL, has_outside_client, SET),
     FIELD("lookups", BOOL, has_lookups, SET),

@@ -3,6 +3,7 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
+#include "core/base/time.h"
 #include "core/trace/header.h"
 #include "core/trace/kinds.h"
 #include "core/trace/summary.h"
@@ -78,6 +79,16 @@ bool header_has_many_primaries(const struct trace_header *header) {
 
 bool header_is_scheduled(const struct trace_header *header) {
     return system_setup(header)->groups.has_job || system_setup(header)->every_us > 0;
+}
+
+int64_t header_deadline_us(const struct trace_header *header) {
+    enum { FAILOVERS = 4, MARGIN_S = 30 };
+    const struct system_setup *setup = system_setup(header);
+    if (setup->given_patience_us > 0)
+        return setup->given_patience_us;
+
+    return time_plus(FAILOVERS * header->elect.timers.vote_timeout_us + MARGIN_S * US_PER_S,
+                     setup->retry_us);
 }
 
 bool header_limits_losses(const struct trace_header *header) {

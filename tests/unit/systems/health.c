@@ -1,0 +1,201 @@
+/* The final check of a cluster that A leads.  P is 1 s, so its deadline is 34 s. */
+#include "systems/subject/trace/health.h"
+
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/judge/monitor.h"
+#include "core/judge/verdict.h"
+#include "core/ring/make_event.h"
+#include "core/scenario/statement.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+
+#include "unit/notation.h"
+
+static struct monitor monitor;
+static int64_t now_us;
+
+static void put(enum event_kind kind, uint8_t node) {
+    struct event event;
+    make_event(&event, now_us, kind, node);
+    if (kind == EVENT_LEASE)
+        event.lease_until_us = TIME_NEVER;
+    if (kind == EVENT_BUSY)
+        event.core_wait_us = now_us;
+    monitor_event(&monitor, &event);
+}
+
+static void report_role(uint8_t node, const char *role) {
+    struct event event;
+    make_event(&event, now_us, EVENT_ROLE, node);
+    event.role = role_by_name(role);
+    event.silent = true;
+    text_copy(event.role_name, sizeof event.role_name, role);
+    monitor_event(&monitor, &event);
+}
+
+static void give(const char *text) {
+    struct statement statement;
+    struct statement_error error;
+    struct event event;
+    assert_true(statement_parse(text, strlen(text), 3, &statement, &error));
+    make_event_command(&event, ++now_us, &statement.command);
+    monitor_event(&monitor, &event);
+}
+
+static void compare(uint8_t node, uint32_t missing) {
+    struct event event;
+    system_event_make(&event, now_us, SYSTEM_EVENT_COMPARED, node);
+    system_event(&event)->comparison_result = missing > 0 ? COMPARISON_DIFFERENT : COMPARISON_EQUAL;
+    system_event(&event)->write_count = 100;
+    system_event(&event)->missing_count = missing;
+    monitor_event(&monitor, &event);
+}
+
+/* A's client is served for so long. */
+static void serve(int length_ms) {
+    static const enum system_event_kind kinds[] = { SYSTEM_EVENT_ACKNOWLEDGED,
+                                                    SYSTEM_EVENT_SERVED };
+    now_us += MS(length_ms);
+    for (int i = 0; i < 2; i++) {
+        struct event event;
+        system_event_make(&event, now_us, kinds[i], A);
+        system_event(&event)->write_count = 1;
+        event.span_from_us = now_us - MS(length_ms);
+        event.span_until_us = now_us;
+        monitor_event(&monitor, &event);
+    }
+}
+
+static void begin(void) {
+    struct trace_header header = { .subject = &subject_system,
+                                   .engine = ENGINE_THREADS,
+                                   .elect = { .nodes = 3, .policy = QUORUM_NONE } };
+    header.elect.timers.vote_timeout_us = MS(1000);
+    system_setup(&header)->compares_members = true;
+    monitor_init(&monitor, &header, NULL);
+
+    now_us = 0;
+    for (uint8_t node = A; node <= C; node++) {
+        put(EVENT_START, node);
+        report_role(node, node == A ? "leader" : "follower");
+    }
+
+    put(EVENT_LEASE, A);
+    put(EVENT_READY, NODE_NONE);
+}
+
+static void check_all_but_c(void) {
+    give("check-members A B C");
+    compare(A, 0);
+    compare(B, 0);
+}
+
+static int exit_after(int wait_ms) {
+    now_us += MS(wait_ms);
+    (void)monitor_time(&monitor, now_us);
+    return verdict_of(&monitor, now_us, 0).exit;
+}
+
+static int exit_on_busy_machine(void) {
+    assert_int_equal(exit_after(35000), EXIT_VIOLATED);
+    put(EVENT_BUSY, NODE_NONE);
+    return exit_after(0);
+}
+
+TEST(a_run_waits_until_a_member_has_caught_up) {
+    begin();
+    check_all_but_c();
+    compare(C, 5);
+    assert_int_equal(exit_after(33000), EXIT_INCONCLUSIVE);
+    assert_true(monitor_open_us(&monitor, 0) > now_us);
+
+    compare(C, 0);
+    assert_true(monitor_open_us(&monitor, 0) < now_us);
+    assert_int_equal(exit_after(5000), EXIT_HOLDS);
+}
+
+TEST(an_earlier_match_is_no_evidence) {
+    begin();
+    give("compare");
+    compare(C, 0);
+    check_all_but_c();
+    assert_int_equal(exit_after(35000), EXIT_VIOLATED);
+}
+
+TEST(a_witness_needs_only_its_role) {
+    begin();
+    report_role(C, "witness");
+    check_all_but_c();
+    assert_int_equal(exit_after(0), EXIT_HOLDS);
+}
+
+TEST(a_guessed_deadline_is_inconclusive_but_the_users_is_not) {
+    for (int given_ms = 0; given_ms <= 5000; given_ms += 5000) {
+        begin();
+        system_setup(&monitor.header)->is_failover_assumed = true;
+        system_setup(&monitor.header)->given_patience_us = MS(given_ms);
+        check_all_but_c();
+        assert_int_equal(exit_after(35000), given_ms > 0 ? EXIT_VIOLATED : EXIT_INCONCLUSIVE);
+    }
+}
+
+TEST(a_member_is_exempt_only_until_its_fault_is_repaired) {
+    static const char *const faults[][2] = {
+        { "isolate C", "heal" },
+        { "isolate A", "heal" },
+        { "block C port 80", "heal" },
+        { "disk C full", "disk C works" },
+        { "call remove A to C", "call rejoin C" },
+        { "call leave C", "call join C" },
+    };
+
+    for (size_t i = 0; i < 2 * COUNT_OF(faults); i++) {
+        const bool is_repaired = i % 2 != 0;
+        begin();
+        give(faults[i / 2][0]);
+        report_role(C, "syncing");
+        if (is_repaired)
+            give(faults[i / 2][1]);
+
+        check_all_but_c();
+        assert_int_equal(exit_after(35000), is_repaired ? EXIT_VIOLATED : EXIT_HOLDS);
+    }
+}
+
+TEST(load_excuses_a_slow_start_but_not_an_exit) {
+    begin();
+    report_role(C, "starting");
+    check_all_but_c();
+    assert_int_equal(exit_on_busy_machine(), EXIT_INCONCLUSIVE);
+
+    begin();
+    report_role(C, "exited");
+    check_all_but_c();
+    assert_int_equal(exit_on_busy_machine(), EXIT_VIOLATED);
+}
+
+TEST(load_excuses_a_replica_only_if_it_makes_progress) {
+    for (uint32_t progress = 0; progress <= 1; progress++) {
+        begin();
+        check_all_but_c();
+        for (uint32_t i = 0; i < 10; i++) {
+            serve(2000);
+            compare(C, 100 - i * progress);
+        }
+
+        assert_int_equal(exit_on_busy_machine(), progress > 0 ? EXIT_INCONCLUSIVE : EXIT_VIOLATED);
+    }
+}
+
+TEST(a_client_is_starved_once_another_has_long_been_served) {
+    begin();
+    serve(9000);
+    assert_false(health_client_is_starved(&monitor.state, B));
+
+    serve(2000);
+    assert_true(health_client_is_starved(&monitor.state, B));
+    assert_false(health_client_is_starved(&monitor.state, A));
+}
