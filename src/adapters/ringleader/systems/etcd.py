@@ -6,7 +6,8 @@ import re
 import shutil
 import socket
 import subprocess
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from base64 import b64decode, b64encode
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from ringleader import Client, Failed, Library, Refused, Remedies, Role, System, UsageError, action
@@ -63,6 +64,7 @@ SNAPSHOT = SHARED_DIR / "snapshot.db"
 SNAPSHOT_VOTERS = SHARED_DIR / "snapshot-voters"
 FORCES_NEW_CLUSTER = Mark("force-new-cluster", RUN_DIR)
 
+PREFIX = "ringleader/writes/"  # of our clients' keys
 ROLES = {"StateLeader": "leader", "StateFollower": "follower"}
 REFUSAL = r'error verifying flags, (.*)\. See|verify flags","error":"(.*)"| C \| \S+ (.*)'
 
@@ -99,6 +101,11 @@ def change_member(verb: str, node: str) -> None:
     change_members(lambda host: order(host, f"cluster/member/{verb}", ID=member["id"]), hosts)
 
 
+def numbers_in(entries: Iterable[tuple[bytes, int]]) -> list[int]:
+    """Takes keys and their versions. A key is a number, and its version counts its writes."""
+    return [int(key[len(PREFIX) :]) for key, version in entries for _ in range(version)]
+
+
 def prepare_new_member(flags: Iterable[str]) -> None:
     write_lines(JOINED, flags)
     shutil.rmtree(DATA, ignore_errors=True)
@@ -129,7 +136,8 @@ class Etcd(System):
     --config takes etcd's YAML or a file of ETCD_* variables, one for all nodes or one for each.
     The command line takes any flag of etcd.
 
-    Roles: leader, follower, candidate, learner, exited (as after a `wipe` or `remove`), and spare.
+    Roles: leader, follower, candidate, learner, leaderless (a follower or learner that knows no
+    leader), exited (as after a `wipe` or `remove`), and spare.
     """
 
     title = "etcd"
@@ -142,6 +150,7 @@ class Etcd(System):
     server_pattern = "etcd --name="
     driver = etcd3
     has_lookup = True
+    procedures = {"wipe": "rejoin"}
     remedies = Remedies(
         downtime="for fewer and quicker elections, see `--pre-vote` and `--election-timeout`",
         app_waits="Give each request a deadline, turn on gRPC's keepalive, and give the client all "
@@ -226,8 +235,16 @@ class Etcd(System):
         is_learner = NODE in self._members and NODE not in voters
         name = "learner" if is_learner else ROLES.get(raft["raftState"], "candidate")
         leader = nodes.get(raft["lead"])
+        if name in ("follower", "learner") and not leader:
+            name = "leaderless"
         term = raft["term"] or None  # a Raft that has stopped answers with zeroes
         return Role(name, term, leader, voters if self._voters_differ else ())
+
+    def read_local(self) -> Iterable[int]:
+        """A serializable read is answered from the member's own store."""
+        first, end = (b64encode(key.encode()).decode() for key in (PREFIX, f"{PREFIX}~"))
+        reply = order(NODE, "kv/range", key=first, range_end=end, serializable=True)
+        return numbers_in((b64decode(kv["key"]), int(kv["version"])) for kv in reply.get("kvs", ()))
 
     def read_settings(self) -> Mapping[str, object]:
         """Its timeouts cannot be asked for."""
@@ -261,9 +278,13 @@ class Etcd(System):
 
     @action
     def rejoin(self) -> str:
-        """Removes this member, which has exited, adds it again, and starts it without data."""
+        """Removes this member if it has exited, adds it again, and starts it without data.
+
+        etcd's manual requires this after the loss of a data directory: see "Replace a failed
+        machine" in "Runtime reconfiguration"."""
+        wait_until(lambda: has_exited() or raft_status(), timeout_s=30)  # it may be starting
         if not wait_until(has_exited, timeout_s=10):
-            raise Refused(f"etcd still runs on {NODE}")
+            return f"etcd still runs on {NODE}, so the member was not replaced"
 
         prepare_new_member(replace_etcd_member())
         start_again()
@@ -361,9 +382,6 @@ class Etcd(System):
 
 
 class EtcdClient(Client):
-    """Each number is a key, whose version counts how often it was written."""
-
-    PREFIX = "ringleader/writes/"
     GRPC_OPTIONS = (("grpc.enable_http_proxy", 0), ("grpc.max_receive_message_length", -1))
 
     def __init__(self, timeout_s: float) -> None:
@@ -378,13 +396,12 @@ class EtcdClient(Client):
 
     def write(self, number: int) -> None:
         with self._server as server:
-            server.put(f"{self.PREFIX}{number}", "")
+            server.put(f"{PREFIX}{number}", "")
 
     def lookup(self, number: int) -> tuple[bool, None]:
         with self._server as server:
-            return server.get(f"{self.PREFIX}{number}")[1] is not None, None
+            return server.get(f"{PREFIX}{number}")[1] is not None, None
 
-    def read(self) -> Iterator[int]:
+    def read(self) -> list[int]:
         with self._server as server:
-            for _, entry in server.get_prefix(self.PREFIX):
-                yield from [int(entry.key[len(self.PREFIX) :])] * entry.version
+            return numbers_in((entry.key, entry.version) for _, entry in server.get_prefix(PREFIX))
