@@ -16,6 +16,11 @@ from recorded import read_trace
 ROOT = Path(__file__).resolve().parents[2]
 ADAPTERS = ROOT / "src/adapters"
 PROGRAM = Path(os.getenv("RINGLEADER", ROOT / "build/ringleader")).resolve()
+ENVIRONMENT = os.environ | {
+    "LC_ALL": "C.UTF-8",
+    "RINGLEADER_ASSUME_QUIET": "1",  # or the load of other tests could make a FAIL inconclusive
+    "SOURCE_TREE": str(ROOT),  # of /tmp, a node sees only what its environment names
+}
 
 NOTEBOOK = "tests/data/systems/notebook.py"  # a small fake system that stores writes
 A_LEADS = "--state '[ $NODE = A ] && echo leader || echo follower'"
@@ -99,7 +104,7 @@ class Cli:
                 process = subprocess.Popen(
                     [PROGRAM, *shlex.split(arguments)],
                     cwd=self.folder,
-                    env=os.environ | {"TMPDIR": sandboxes, "LC_ALL": "C.UTF-8"} | variables,
+                    env=ENVIRONMENT | {"TMPDIR": sandboxes} | variables,
                     stdin=subprocess.DEVNULL,
                     stdout=out,
                     stderr=err,

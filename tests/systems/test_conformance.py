@@ -143,6 +143,10 @@ def kill_leader(cli, system, change=Cluster(), program=None):
     return cli.survey("kill", f"{options} -- {program or system} {settings}")
 
 
+def killed_node(row):
+    return row.events("stop")[0]["node"]
+
+
 def test_every_adapter_is_in_the_table():
     files = ADAPTERS.glob("ringleader/systems/[a-z]*.py")
     assert set(TABLE) == {file.stem.replace("_", "-") for file in files}
@@ -152,9 +156,15 @@ def test_a_healthy_cluster_passes(cli, system):
     row = kill_leader(cli, system)
 
     assert row["exit"] == PASS, row["reason"]
+    assert row.phases() == dict.fromkeys(["baseline", "fault", "failover", "recovery"], "passed")
+
+    # The old leader has rejoined and was compared. Witnesses and other shards need only a role.
+    members = row["phases"]["recovery"]["members"]
+    assert members[killed_node(row)]["check"] == TABLE[system].comparison
+    assert {member["check"] for member in members.values()} <= {TABLE[system].comparison, ROLE_ONLY}
+
     if (ADAPTERS / f"logs/{system.replace('valkey', 'redis')}.logs").exists():
         assert_logs_match_trace(cli, row)
-    assert row.phases() == dict.fromkeys(["baseline", "fault", "failover", "recovery"], "passed")
 
 
 def test_a_cluster_that_cannot_fail_over_fails(cli, system):
@@ -172,7 +182,5 @@ def test_a_member_that_does_not_recover_is_named(cli, system):
     assert row["exit"] == FAIL, row["reason"]
     assert row.phases()["failover"] == "passed"
     assert row.phases()["recovery"] == "failed"
-
-    killed = row.events("stop")[0]["node"]
-    assert row["phases"]["recovery"]["unhealthy"] == [killed]
-    assert re.search(rf"\b{killed}\b", row["reason"])
+    assert row["phases"]["recovery"]["unhealthy"] == [killed_node(row)]
+    assert re.search(rf"\b{killed_node(row)}\b", row["reason"])
