@@ -3,7 +3,7 @@
 //     sudo apt install zookeeper python3-kazoo libcurator-recipes-java default-jdk-headless
 //     export CLASSPATH=.$(printf ':/usr/share/java/%s.jar' curator-recipes curator-framework curator-client zookeeper guava slf4j-nop)
 //     javac CuratorLatch.java
-//     ringleader survey --store zookeeper --works 'processing batch' -- java CuratorLatch
+//     ringleader survey --store zookeeper --lease 5s --works 'processing batch' -- java CuratorLatch
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;

@@ -2,7 +2,7 @@
 //
 //	sudo apt install etcd-server python3-etcd3 python3-yaml golang-go golang-etcd-server-dev
 //	GO111MODULE=off GOPATH=/usr/share/gocode go build etcd-election.go
-//	ringleader survey --store etcd --works 'processing batch' -- ./etcd-election
+//	ringleader survey --store etcd --lease 5s --works 'processing batch' -- ./etcd-election
 //
 // The imports are those of etcd 3.4. Later versions have client/v3 in place of clientv3.
 package main

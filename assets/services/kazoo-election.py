@@ -2,7 +2,7 @@
 # connection is suspended, and ends when the session is lost.
 #
 #     sudo apt install zookeeper python3-kazoo
-#     ringleader survey --store zookeeper --works 'processing batch' -- python3 kazoo-election.py
+#     ringleader survey --store zookeeper --lease 5s --works 'processing batch' -- python3 kazoo-election.py
 import itertools
 import os
 import time

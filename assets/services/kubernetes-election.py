@@ -3,7 +3,7 @@
 #
 #     micromamba create -y -p ~/.local/share/ringleader/kubernetes -c conda-forge kubernetes-server etcd python-kubernetes
 #     sudo apt install python3-kubernetes
-#     ringleader survey --store kubernetes --works 'processing batch' -- /usr/bin/python3 kubernetes-election.py
+#     ringleader survey --store kubernetes --lease 5s --works 'processing batch' -- /usr/bin/python3 kubernetes-election.py
 import itertools
 import os
 import time

@@ -2,7 +2,7 @@
 # If the lock is lost, reacquire() raises an exception, which ends the service.
 #
 #     sudo apt install redis-server python3-redis
-#     ringleader survey --store redis --works 'processing batch' -- python3 redis-py-lock.py
+#     ringleader survey --store redis --lease 5s --works 'processing batch' -- python3 redis-py-lock.py
 import itertools
 import os
 import time

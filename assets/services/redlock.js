@@ -2,7 +2,7 @@
 //
 //     sudo apt install redis-server python3-redis
 //     npm install @sesamecare-oss/redlock ioredis
-//     ringleader survey --store redis --works 'processing batch' -- node redlock.js
+//     ringleader survey --store redis --lease 5s --works 'processing batch' -- node redlock.js
 const { setTimeout: sleep } = require('node:timers/promises');
 const { Redlock } = require('@sesamecare-oss/redlock');
 const Redis = require('ioredis');

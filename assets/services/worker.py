@@ -1,7 +1,7 @@
 # A job that only one copy may do, with a lock in Redis. It looks right, but it is not.
 #
 #     sudo apt install redis-server python3-redis
-#     ringleader survey --store redis --works 'processing batch' -- python3 worker.py
+#     ringleader survey --store redis --lease 5s --works 'processing batch' -- python3 worker.py
 import itertools, threading, time
 import redis
 

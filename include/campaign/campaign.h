@@ -46,8 +46,7 @@ struct campaign_run {
     bool has_worker; /* one plays it now */
 
     /* For play(). */
-    bool is_replay;   /* it has been played before, and `own` is as that has left it */
-    bool starts_over; /* play() may set it to be called a second time */
+    bool is_replay; /* it has been played before, and `own` is as that has left it */
     struct run_result result;
     struct scratch scratch;
 };

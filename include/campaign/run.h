@@ -150,8 +150,8 @@ void run_switch_scenario(struct run *self, const struct scenario *scenario);
  */
 void run_submit(struct run *self, const struct command *command);
 
-/* Judges an `expect` beside the scenario, for which outages count from the start of the run. */
-void run_expect(struct run *self, const struct statement *statement);
+/* See session_add_expectation(). */
+void run_add_expectation(struct run *self, const char *text, bool is_met);
 /* Replaces spec.for_us. */
 void run_last_until(struct run *self, int64_t for_us);
 

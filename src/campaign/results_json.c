@@ -105,6 +105,7 @@ static const struct saved_field summary_fields[] = {
     { SUMMARY_APP_KEY, SAVED_COUNT, IF_SET(summary, app.downtime_us) },
     { "app_downtime_goes_on", SAVED_FLAG, IF_SET(summary, app.goes_on) },
     { "downtime_goes_on", SAVED_FLAG, IF_SET(summary, goes_on[SUMMARY_DOWNTIME]) },
+    { "downtime_is_lower_bound", SAVED_FLAG, IF_SET(summary, is_lower_bound) },
     { "split_brain_goes_on", SAVED_FLAG, IF_SET(summary, goes_on[SUMMARY_SPLIT_BRAIN]) },
     { "machine_busy", SAVED_FLAG, IF_SET(summary, machine_busy) },
     { 0 },
@@ -232,6 +233,8 @@ static void write_summary(struct writer *out, const struct summary *summary) {
         writer_bool(out, "app_downtime_goes_on", true);
     if (summary->goes_on[SUMMARY_DOWNTIME])
         writer_bool(out, "downtime_goes_on", true);
+    if (summary->is_lower_bound)
+        writer_bool(out, "downtime_is_lower_bound", true);
     if (summary->goes_on[SUMMARY_SPLIT_BRAIN])
         writer_bool(out, "split_brain_goes_on", true);
 

@@ -420,8 +420,8 @@ void run_submit(struct run *self, const struct command *command) {
         engine_submit(&session->engine, command, 1);
 }
 
-void run_expect(struct run *self, const struct statement *statement) {
-    ENSURE(session_expect(&self->session, statement, &self->session.info));
+void run_add_expectation(struct run *self, const char *text, bool is_met) {
+    session_add_expectation(&self->session, text, is_met);
 }
 
 void run_last_until(struct run *self, int64_t for_us) {

@@ -50,6 +50,8 @@ bool table_next_group(const struct results *results, struct entry_group *group) 
 
 static int64_t rank_of(const struct summary *summary, enum summary_number number) {
     const int64_t value = summary_value(summary, number);
+    if (value != SUMMARY_UNMEASURED && number == SUMMARY_DOWNTIME && summary->is_lower_bound)
+        return UNENDED_RANK + value;
     if (value != SUMMARY_UNMEASURED)
         return number < SUMMARY_TIMES && summary->goes_on[number] ? UNENDED_RANK + value : value;
     if (number == SUMMARY_FAILOVER && summary->leadership == LEADERSHIP_VACANT)
@@ -146,7 +148,8 @@ static struct short_text make_cell(struct table_maker *self, int column, size_t 
     }
 
     const bool is_unended = self->ranked[index].rank >= UNENDED_RANK;
-    self->has_unended |= value != SUMMARY_UNMEASURED && is_unended;
+    self->has_unended |=
+        value != SUMMARY_UNMEASURED && number < SUMMARY_TIMES && summary.goes_on[number];
     self->has_not_come |= value == SUMMARY_UNMEASURED && is_unended;
     self->has_none |= value == SUMMARY_UNMEASURED && !is_unended;
     return summary_cell(&summary, number);

@@ -150,7 +150,7 @@ static const struct brief_group {
 } brief_groups[] = {
     { "As in `run`: ", "" }, /* the dashboard's settings */
     { "Your own election (ringleader help embedded): ", " state client works begins ends names " },
-    { "Your own service (ringleader help locks): ", " store store-nodes every " },
+    { "Your own service (ringleader help locks): ", " store store-nodes every lease " },
     { "The screen: ", " size no-color ascii theme " },
     { "Also: ", " force help version " },
 };

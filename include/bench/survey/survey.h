@@ -11,9 +11,6 @@
 #include "campaign/run.h"
 #include "core/scenario/faults.h"
 
-/* By default, a fault of a real system lasts this much longer than a failover may take. */
-#define SURVEY_MARGIN_S 15
-
 struct survey_request {
     struct run_spec spec;
     const struct fault_form *fault[SURVEY_FAULTS_MAX]; /* of all shards */
@@ -21,8 +18,7 @@ struct survey_request {
     bool needs_all; /* a fault that cannot be had is an error, and is not just left out */
     int links_max;  /* rows of `link-cut` */
 
-    /* As the user has given them, or 0. */
-    int64_t fault_us, failover_us, patience_us;
+    int64_t fault_us;        /* --set fault-time, or 0 */
     bool has_movable_clocks; /* in all rows, and not only in those that move one */
 
     struct campaign_limits limits;

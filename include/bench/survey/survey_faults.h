@@ -5,10 +5,11 @@
 
 #include "core/base/text.h"
 #include "core/scenario/faults.h"
+#include "core/scenario/scenario.h"
 #include "core/trace/header.h"
 #include "systems/subject/scenario/faults.h"
 
-enum { SURVEY_FAULTS_MAX = 48, SURVEY_STATEMENTS_BYTES = 128 };
+enum { SURVEY_FAULTS_MAX = 48, SURVEY_STATEMENTS_BYTES = 192 };
 
 /* Returns the nth, of real systems and services together, or NULL after the last. */
 const struct fault_form *survey_fault_at(int nth);
@@ -17,7 +18,7 @@ int survey_fault_index(const struct fault_form *self);
 /* Returns the nth of their different names, or NULL after the last. */
 const char *survey_fault_name(int nth);
 
-/* Adds the statements that begin it.  `words` needs only the link, for COURSE_EACH_LINK. */
+/* Adds the statements that begin it.  words.target may be NULL, for that of the table. */
 void survey_fault_add_beginning(const struct fault_form *self, struct form_words words,
                                 struct text *out);
 /* Returns the statements that repair it, or "". */
@@ -28,12 +29,13 @@ static inline bool survey_fault_is_baseline(const struct fault_form *self) {
     return self->survey->course == COURSE_NO_FAULT;
 }
 
-/* Is it repaired, or does it end by itself?  A clock step or a switchover does neither. */
-static inline bool survey_fault_ends(const struct fault_form *self) {
-    return survey_fault_repair(self)[0] != '\0' || self->survey->course == COURSE_ROLLING;
-}
-
 /* Returns the fault of this name for the subject of the header, or NULL if that has none. */
 const struct fault_form *survey_fault_find(const char *name, const struct trace_header *header);
 /* Returns why it has none, to follow the name in a sentence; static storage. */
 const char *survey_fault_why_not(const char *name, const struct trace_header *header);
+
+/* Appends statements as lines of a scenario.  The first comes after_us after the line above, and
+ * the others follow at once, unless they begin with a time of their own. */
+void survey_statements_add(const char *statements, int64_t after_us, struct text *out);
+/* Parses such lines, which must be valid. */
+void survey_statements_parse(const char *lines, struct scenario *out);

@@ -9,18 +9,17 @@
 enum survey_figure {
     SURVEY_FAILED_BY,    /* the enum summary_number that says all about a failure */
     SURVEY_LAST_STEP_US, /* until another copy of a service worked in the last step */
-    SURVEY_SUCCESSORS,   /* how many did: 0, 1 or 2 */
     SURVEY_FIGURES
 };
 
 enum survey_total {
     SURVEY_NODES,
-    SURVEY_FAULT_US, /* 0: each fault has a length of its own */
+    SURVEY_FAULT_US, /* --set fault-time, or 0 */
 };
 
 /* As SURVEY_FAILED_BY, the downtime is always the application's. */
 #define SURVEY_BY_APP SUMMARY_DOWNTIME
-/* As SURVEY_FAILED_BY: a real system has failed before its fault began. */
+/* As SURVEY_FAILED_BY: the row has ended before its fault began. */
 #define SURVEY_BEFORE_FAULT SUMMARY_NUMBERS
 
 extern const struct results_kind survey_results;

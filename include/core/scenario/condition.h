@@ -166,7 +166,7 @@ struct condition_watch {
     bool checks_health;      /* `ready` has asked the subject to check the nodes */
     char expected_role[NODES_MAX]
                       [EVENT_WORD_BYTES]; /* by the last `expect role` with an own word */
-    OWN_ROOM(128);                        /* for the subject's own conditions */
+    OWN_ROOM(192);                        /* for the subject's own conditions */
 };
 
 /* Starts a watch; only what happens from now on counts. */

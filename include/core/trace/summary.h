@@ -38,7 +38,8 @@
 /* How the cell of a failover that had not come begins, and how legends show and explain it. */
 #define SUMMARY_MORE_THAN ">"
 #define SUMMARY_NOT_COME SUMMARY_MORE_THAN "T"
-#define SUMMARY_NOT_COME_MEANS "The leader was lost, and no node took over within that time."
+#define SUMMARY_NOT_COME_MEANS                                                                     \
+    "A lower bound: no failover had succeeded when the fault or the run ended."
 /* What is said of a downtime or a split brain that has not ended, and its mark in a cell. */
 #define SUMMARY_GOES_ON "still going on when the run ended"
 #define SUMMARY_GOES_ON_MARK "+"
@@ -109,6 +110,7 @@ struct summary {
     struct node_set split_nodes; /* the nodes of a split brain */
     bool is_split_timeless;      /* S2 is violated or two led for an instant, yet the time is 0 */
     bool goes_on[SUMMARY_TIMES]; /* an outage or a split brain has not ended; its time may be 0 */
+    bool is_lower_bound; /* of the downtime: only the repair by `survey` has ended the outage */
 
     struct app_summary app;
     struct job_summary jobs;

@@ -120,3 +120,6 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
 /* Judges this expectation from now on.  The result is an `expect` event with line 0.  Requires that
  * the session is no recording.  Returns false, with the reason in *why, if it cannot. */
 bool session_expect(struct session *self, const struct statement *statement, struct err_info *why);
+/* Records the result of a check that the caller has made, as an `expect` event with line 0. Machine
+ * load does not excuse a failure.  Requires that all events so far have been handed out. */
+void session_add_expectation(struct session *self, const char *text, bool is_met);

@@ -14,12 +14,9 @@
 #include "bench/survey/survey_results.h"
 #include "bench/survey/survey_row.h"
 #include "bench/survey/survey_run.h"
-#include "bench/survey/survey_script.h"
-#include "bench/survey/survey_trial.h"
 #include "campaign/results.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
-#include "core/election/timers.h"
 #include "core/scenario/scenario.h"
 #include "report/command_line.h"
 #include "report/option_needs.h"
@@ -30,6 +27,8 @@
 #include "systems/subject/subjects.h"
 #include "systems/subject/trace/setup.h"
 
+#define USUAL_PHASE_US (10 * US_PER_S)
+
 struct held_run {
     struct held_run *next;
     struct campaign_run *run;
@@ -39,9 +38,8 @@ struct survey {
     const struct survey_request *request;
     struct reporter reporter;
     struct survey_board *board;
-    const struct fault_form *teacher; /* is still to be played, only to show the lease; or NULL */
-    struct run_place next_link;       /* its part is 0 until `link-cut` has begun */
-    struct scenario scenario;         /* of the row at hand */
+    struct run_place next_link; /* its part is 0 until `link-cut` has begun */
+    struct scenario scenario;   /* of the row at hand */
 
     bool lacks_baseline;    /* it belongs to another shard, and is still to be played */
     uint64_t baselines_due; /* runs of it that have not ended */
@@ -62,40 +60,19 @@ static bool is_baseline(const struct campaign_run *run) {
     return survey_fault_is_baseline(row->plan.fault);
 }
 
-static int64_t fault_us(const struct survey_request *request) {
-    if (request->fault_us > 0 || is_of_service(request))
-        return request->fault_us;
-
-    return system_setup(&request->spec.header)->failover_us + SURVEY_MARGIN_S * US_PER_S;
-}
-
 /* ---- planning a run ---- */
 
-static int64_t expected_us(const struct scenario *scenario, const struct fault_form *fault,
-                           const struct trace_header *header) {
-    int64_t us = 0;
-    for (int i = 0; i < scenario->count; i++)
-        us = time_plus(us, timers_duration_us(&header->elect.timers, scenario->line[i].time));
+/* Returns a rough length of a row, for the progress and so that the long rows start first. */
+static int64_t expected_us(const struct survey_request *request, const struct fault_form *fault) {
+    const struct trace_header *header = &request->spec.header;
+    const int64_t failover_us = system_setup(header)->failover_us;
+    const int64_t us = time_max(failover_us, request->fault_us) + 2 * USUAL_PHASE_US;
 
-    /* Its lines wait for as long as the restarts take, which is a guess. */
     if (fault->survey->course == COURSE_ROLLING)
-        us += system_setup(header)->failover_us + header->elect.nodes * SURVEY_CALM_US;
+        return us + header->elect.nodes * USUAL_PHASE_US;
+    if (fault->survey->course == COURSE_NO_FAULT)
+        return us + (request->fault_us > 0 ? request->fault_us : SURVEY_SOAK_US);
     return us;
-}
-
-/* The long rows start first. */
-static void plan_system(struct survey *self, const struct fault_form *fault,
-                        struct campaign_run *run) {
-    struct system_setup *setup = system_setup(&run->spec.header);
-    setup->moves_first_leader |=
-        run->place.part > 0 && (int)run->place.part == self->board->link_count;
-
-    survey_script_of_row(run->own, &self->scenario);
-    run->expected_us = expected_us(&self->scenario, fault, &run->spec.header);
-
-    const int64_t whole_us =
-        time_plus(run->expected_us, setup->moves_first_leader ? setup->failover_us : 0);
-    run->priority = (int)time_min(whole_us / US_PER_S, INT32_MAX);
 }
 
 static void plan_run(struct survey *self, const struct fault_form *fault,
@@ -103,17 +80,7 @@ static void plan_run(struct survey *self, const struct fault_form *fault,
     REQUIRE(fault != NULL);
 
     const struct survey_request *request = self->request;
-    const struct trial_times times = { .for_us = fault_us(request),
-                                       .failover_us = request->failover_us,
-                                       .patience_us = request->patience_us,
-                                       .every_us = system_setup(&request->spec.header)->every_us,
-                                       .max_downtime_us = request->spec.header.max_downtime_us };
-    survey_row_begin(run->own, (struct survey_plan){
-                                   fault, times, .only_learns = fault == self->teacher,
-                                   .has_clients = system_setup(&request->spec.header)->has_clients,
-                                   .has_app = system_setup(&request->spec.header)->has_app,
-                                   .must_fail_over = header_must_fail_over(&request->spec.header),
-                                   .has_last_step = header_has_last_step(&request->spec.header) });
+    survey_row_begin(run->own, (struct survey_plan){ fault, request->fault_us });
 
     struct text name = text_in(run->name, sizeof run->name);
     text_add(&name, fault->name);
@@ -126,8 +93,11 @@ static void plan_run(struct survey *self, const struct fault_form *fault,
     /* Only the rows that move a clock pay for tracing. */
     system_setup(&run->spec.header)->movable_clocks =
         fault->survey->proof == IMPACT_CLOCKS_MOVED || request->has_movable_clocks;
-    if (!is_of_service(request))
-        plan_system(self, fault, run);
+    system_setup(&run->spec.header)->moves_first_leader |=
+        run->place.part > 0 && (int)run->place.part == self->board->link_count;
+
+    run->expected_us = expected_us(request, fault);
+    run->priority = (int)time_min(run->expected_us / US_PER_S, INT32_MAX);
 }
 
 /* Can the system have the fault, on this machine?  If not, *info says why. */
@@ -136,11 +106,13 @@ static enum err check_fault(struct survey *self, const struct fault_form *fault,
     struct survey_row row;
     struct campaign_run run = { .own = &row };
     plan_run(self, fault, &run);
-    if (is_of_service(self->request)) {
-        struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
-        survey_fault_add_beginning(fault, (struct form_words){ 0 }, &statements);
-        survey_script_of_statements(statements.data, &self->scenario);
-    }
+
+    struct text statements = text_local(SURVEY_STATEMENTS_BYTES),
+                lines = text_local(SURVEY_SCRIPT_BYTES);
+    survey_fault_add_beginning(fault, (struct form_words){ .from = "A", .to = "B" }, &statements);
+    survey_statements_add(statements.data, 0, &lines);
+    survey_statements_add(survey_fault_repair(fault), 0, &lines);
+    survey_statements_parse(lines.data, &self->scenario);
 
     struct statement_error error;
     if (scenario_suits(&self->scenario, &run.spec.header, &error, 1) > 0)
@@ -148,25 +120,6 @@ static enum err check_fault(struct survey *self, const struct fault_form *fault,
 
     const struct scenario_line *line;
     return machine_probe_scenario(&self->scenario, &line, info);
-}
-
-/* Returns a fault of another shard that shows the lease, if this one needs that before any of its
- * own does; else NULL. */
-static const struct fault_form *find_teacher(const struct survey_request *request) {
-    const struct fault_form *teacher = NULL;
-    bool is_shown = request->fault_us > 0, is_needed = false;
-
-    for (int i = 0; i < request->fault_count; i++) {
-        const struct fault_form *fault = request->fault[i];
-        if (is_in_shard(request, i)) {
-            is_needed |= !is_shown && trial_goes_by_lease(fault);
-            is_shown |= trial_shows_lease(fault);
-        } else if (teacher == NULL && trial_shows_lease(fault)) {
-            teacher = fault;
-        }
-    }
-
-    return is_needed ? teacher : NULL;
 }
 
 /* ---- the campaign ---- */
@@ -208,12 +161,6 @@ static enum campaign_next next(struct campaign *campaign, struct campaign_run *r
         return NEXT_EXTRA;
     }
 
-    if (self->teacher != NULL) {
-        plan_run(self, self->teacher, run);
-        self->teacher = NULL;
-        return NEXT_EXTRA;
-    }
-
     if (has_further_link(self)) {
         run->place = self->next_link;
         self->next_link.part++;
@@ -234,16 +181,10 @@ static void play(const struct campaign *campaign, struct campaign_run *run) {
     survey_run_play(run, self->board);
 }
 
-/* Alone, a row would not know the lease that others have shown, so it is told its length. */
 static void add_repetition(struct results *results, const struct survey_row *row,
                            struct entry *entry) {
-    const int64_t planned_us = row->trial.planned_us;
-    const bool needs_length = trial_goes_by_lease(row->plan.fault) && row->plan.times.for_us == 0 &&
-                              planned_us > 0 && planned_us != TRIAL_GUESS_US;
-    const struct short_text length = short_duration(planned_us);
     const struct line_changes changes = {
-        .with = { { .name = "only", .text = row->plan.fault->name },
-                  { needs_length ? "fault-time" : NULL, length.data, .is_setting = true } },
+        .with = { { .name = "only", .text = row->plan.fault->name } },
         .unmet_needs = UNMET_UNLESS(LINK_CUT, text_equal(row->plan.fault->name, "link-cut")),
     };
 
@@ -264,14 +205,15 @@ static void report(struct reporter *reporter, struct entry *entry, struct campai
 
 static void add_entry(struct survey *self, struct campaign_run *run) {
     const struct survey_row *row = run->own;
-    struct entry *entry =
-        row->plan.only_learns ? NULL : survey_entry_add(&self->reporter.results, run);
+    struct entry *entry = survey_entry_add(&self->reporter.results, run);
     if (entry == NULL)
         return;
 
-    /* A link is kept as the record has it, which names its ends by their roles. */
-    survey_script_of_row(row, &self->scenario);
-    entry->scenario = row->plan.fault->survey->course == COURSE_EACH_LINK ? NULL : &self->scenario;
+    /* The record of a link row names the ends by their roles, but has no expectations. */
+    const bool prefers_record = row->plan.fault->survey->course == COURSE_EACH_LINK &&
+                                survey_row_missed_phase(row) == SURVEY_PHASES;
+    survey_statements_parse(row->script[0] != '\0' ? row->script : "+0s end\n", &self->scenario);
+    entry->scenario = prefers_record ? NULL : &self->scenario;
 
     add_repetition(&self->reporter.results, row, entry);
     report(&self->reporter, entry, run);
@@ -314,12 +256,6 @@ static void take_baseline(struct survey *self, struct campaign_run *run) {
 
 static void take(struct campaign *campaign, struct campaign_run *run) {
     struct survey *self = campaign->context;
-    const struct survey_row *row = run->own;
-
-    /* A worker that was killed has not taken its flag down. */
-    if (run->result.err != ERR_NONE)
-        self->board->may_show_lease[survey_fault_index(row->plan.fault)] = false;
-
     if (is_baseline(run))
         take_baseline(self, run);
     else if (self->baselines_due > 0)
@@ -361,7 +297,7 @@ static int play_all(struct survey *self) {
     struct results *results = &self->reporter.results;
     results->subject = results_copy(results, phrases_of(&request->spec.header).name);
     results->total[SURVEY_NODES] = request->spec.header.elect.nodes;
-    results->total[SURVEY_FAULT_US] = fault_us(request);
+    results->total[SURVEY_FAULT_US] = request->fault_us;
 
     struct campaign campaign = {
         .context = self,
@@ -394,7 +330,6 @@ int survey_play(const struct survey_request *request) {
 
     self->request = request;
     self->board = board;
-    self->teacher = find_teacher(request);
     if (is_of_service(request) && request->limits.shard.index <= (uint64_t)request->fault_count) {
         self->lacks_baseline = !is_in_shard(request, 0);
         self->baselines_due = self->lacks_baseline ? 1 : request->limits.repeats;

@@ -1,11 +1,9 @@
-/* A trial of a service in words: what happened, and what to change. */
+/* Explains the row of a service: what happened, and what to change. */
 #pragma once
 
-#include "bench/survey/survey_trial.h"
+#include "bench/survey/survey_row.h"
 #include "core/base/text.h"
 #include "systems/subject/trace/state.h"
-
-#define PATIENCE_ADVICE "to wait longer, give --set patience=DUR"
 
 struct advice {
     struct text reason;   /* a clause on why it has failed */
@@ -13,8 +11,7 @@ struct advice {
     struct text remedies; /* lines, each of which has the same words wherever it applies */
 };
 
-/* The trial must be over.  Of one that has passed there may be nothing to say. */
-void advice_describe(const struct service_trial *trial, struct advice *out);
-/* Adds what the last state of its run shows about fencing tokens and the store. */
-void advice_describe_end(const struct service_trial *trial, const struct system_state *ended,
-                         struct advice *out);
+/* Adds to *out, which may have the reason of a missed phase already.  The row must have ended, with
+ * the state `ended`.  `violated` is the property of the run's main failure, or PROPERTY_COUNT. */
+void advice_describe(const struct survey_row *row, const struct system_state *ended,
+                     enum property violated, int64_t max_downtime_us, struct advice *out);

@@ -5,11 +5,9 @@
 #include <string.h>
 
 #include "bench/survey/survey_advice.h"
-#include "bench/survey/survey_baseline.h"
-#include "bench/survey/survey_proof.h"
+#include "bench/survey/survey_evidence.h"
 #include "bench/survey/survey_results.h"
 #include "bench/survey/survey_row.h"
-#include "bench/survey/survey_trial.h"
 #include "campaign/results_json.h"
 #include "campaign/run_entry.h"
 #include "core/base/text.h"
@@ -17,6 +15,8 @@
 #include "core/trace/summary.h"
 #include "runtime/io/writer.h"
 #include "systems/subject/judge/properties.h"
+#include "systems/subject/session/stores.h"
+#include "systems/subject/session/systems.h"
 #include "systems/subject/trace/client_summary.h"
 #include "systems/subject/trace/impact.h"
 #include "systems/subject/trace/job_words.h"
@@ -45,15 +45,14 @@ static void describe_link(const struct survey_row *row, struct text *out) {
 }
 
 static void describe_details(const struct survey_row *row, struct text *out) {
-    const char *noun = survey_row_is_of_service(row) ? "holder" : "leader";
     text_addf(out, "%s\n", row->plan.fault->survey->legend);
-    impacts_describe(&row->proof.impacts, out);
-    text_add_char(out, '\n');
+    for (enum survey_phase phase = 0; phase < SURVEY_PHASES; phase++) {
+        if (phase == PHASE_LAST_STEP && !survey_row_has_last_step(row))
+            break;
 
-    if (row->repair_us != TIME_NEVER)
-        survey_proof_describe_fate(&row->proof, noun, "the repair", row->repair_us, out);
-    else
-        survey_proof_describe_fate(&row->proof, noun, "the fault began", row->fault_us, out);
+        evidence_describe_labelled(row, phase, out);
+        text_add_char(out, '\n');
+    }
 }
 
 static void describe_jobs(const struct campaign_run *run, struct text *out) {
@@ -64,19 +63,7 @@ static void describe_jobs(const struct campaign_run *run, struct text *out) {
 
 static void write_facts(const void *context, struct writer *out) {
     const struct survey_row *row = context;
-    const struct survey_proof *proof = &row->proof;
-
-    writer_begin(out, "impact", '{');
-    for (enum impact impact = 0; impact < IMPACT_COUNT; impact++) {
-        if (proof->impacts.count[impact] > 0)
-            writer_put(out, impact_names[impact], proof->impacts.count[impact]);
-    }
-    writer_end(out);
-
-    writer_begin(out, "old_leader", '{');
-    writer_put(out, "node", proof->old != NODE_NONE ? node_name(proof->old) : NULL);
-    writer_put(out, "fate", survey_fate_key(proof->fate));
-    writer_end(out);
+    evidence_write_json(row, out);
 
     if (has_cut_link(row)) {
         struct text link = text_local(WORDS_BYTES);
@@ -112,7 +99,7 @@ static void describe_hidden(const struct campaign_run *run, struct text *out) {
         text_addf(out, "%s", run->result.account.hint);
     else if (!has_split && summary->counts_writes && client_summary(summary)->stale_reads > 0)
         summary_describe_stale(summary, out);
-    else if (row->down_before_us > SURVEY_BEFORE_US / 2)
+    else if (2 * row->down_before_us > row->fault_us - row->phase[PHASE_BASELINE].from_us)
         text_add(out, "writes took more than half a second even before the fault");
     else if (before_us >= US_PER_S)
         text_addf(out, "the downtime includes %s of lost writes before the fault",
@@ -124,57 +111,17 @@ static void describe_hidden(const struct campaign_run *run, struct text *out) {
                   short_seconds(summary->longest.length_us).data);
 }
 
-/* The numbers of a row leave its last step out. */
-static void tell_last_step(const struct survey_row *row, struct entry *entry,
-                           struct advice *words) {
-    const struct trial_takeover *step = &row->last_step;
-    entry->summary = row->before_last_step;
-    if (step->new_holder == NODE_NONE)
-        return;
-
-    entry->figure[SURVEY_LAST_STEP_US] = step->took_us;
-    if (entry->exit == EXIT_HOLDS && step->took_us >= row->plan.times.for_us) {
-        text_addf(&words->remarks,
-                  "this proves little: a failover took %s, which is longer than the fault\n",
-                  summary_time(step->took_us).data);
-        text_addf(&words->remedies, "give --set fault-time=%s\n",
-                  short_duration(trial_outlast_us(step->took_us)).data);
-    }
-}
-
-/* The run's own reason names a line of a scenario that the user has never seen. */
-static void describe_expectation(const struct campaign_run *run, struct text *out) {
-    const struct survey_row *row = run->own;
-    if (row->last_step.from_us != TIME_NEVER) {
-        text_addf(out, "no node took over when %s was crashed in the last step",
-                  node_name(row->last_step.old_holder));
-    } else if (row->lacks_failover) {
-        text_addf(out, "no node took over from %s", node_name(row->proof.old));
-    } else {
-        text_add(out, "this ");
-        run_failure_describe(&run->result.failure[0], &run->spec, out);
-    }
-}
-
-static void tell_system(const struct campaign_run *run, struct entry *entry, struct advice *words) {
-    const struct survey_row *row = run->own;
-    if (row->last_step.from_us != TIME_NEVER)
-        tell_last_step(row, entry, words);
-
-    const struct run_result *result = &run->result;
-    const enum property violated =
-        result->cause == CAUSE_VIOLATION ? result->property : PROPERTY_COUNT;
+static void describe_system(const struct campaign_run *run, struct entry *entry,
+                            struct advice *words) {
+    const enum property violated = entry->exit == EXIT_VIOLATED && run->result.has_started
+                                       ? run->result.property
+                                       : PROPERTY_COUNT;
     if (violated == PROPERTY_W1 && entry->summary.lost_writes > 0)
         entry->figure[SURVEY_FAILED_BY] = SUMMARY_LOST_WRITES;
     if (violated == PROPERTY_S2 && entry->summary.split_brain_us > 0)
         entry->figure[SURVEY_FAILED_BY] = SUMMARY_SPLIT_BRAIN;
     if (violated == PROPERTY_A1)
         entry->figure[SURVEY_FAILED_BY] = SURVEY_BY_APP;
-    if (violated != PROPERTY_COUNT && row->fault_us == TIME_NEVER)
-        entry->figure[SURVEY_FAILED_BY] = SURVEY_BEFORE_FAULT;
-
-    if (result->cause == CAUSE_EXPECTATION)
-        describe_expectation(run, &words->reason);
 
     if (has_cut_link(run->own)) {
         text_add(&words->remarks, "between ");
@@ -190,59 +137,91 @@ static void tell_system(const struct campaign_run *run, struct entry *entry, str
 
 /* ---- a service ---- */
 
-static void tell_service(const struct campaign_run *run, struct entry *entry,
-                         struct advice *words) {
-    const struct survey_row *row = run->own;
-    const struct service_trial *trial = &row->trial;
-    const struct trial_takeover *step = &trial->last_step;
-    if (step->old_holder != NODE_NONE)
-        entry->figure[SURVEY_SUCCESSORS] =
-            trial->has_two_successors ? 2 : step->new_holder != NODE_NONE;
-    if (step->new_holder != NODE_NONE)
-        entry->figure[SURVEY_LAST_STEP_US] = step->took_us;
-
-    /* The job that fails a row is counted, even if that is decided in the last step. */
-    const struct job_summary all_jobs = entry->summary.jobs;
-    entry->summary = trial->summary;
-    if (entry->exit != EXIT_HOLDS)
-        entry->summary.jobs = all_jobs;
-    entry->summary.machine_busy |= entry->cause == CAUSE_BUSY_MACHINE;
-    if (entry->is_skipped || entry->cause == CAUSE_GAVE_UP)
-        return;
-
-    if (survey_fault_is_baseline(trial->fault))
-        baseline_describe(trial, entry->exit != EXIT_HOLDS ? entry->reason : NULL, words);
-    else
-        advice_describe(trial, words);
-
+static void describe_service(const struct campaign_run *run, const struct entry *entry,
+                             struct advice *words) {
+    advice_describe(run->own, system_state(&run->result.account), run->result.property,
+                    run->spec.header.max_downtime_us, words);
     if (entry->exit != EXIT_HOLDS)
         describe_jobs(run, &words->remarks);
-
-    advice_describe_end(trial, system_state(&run->result.account), words);
     if (entry->cause == CAUSE_BUSY_MACHINE && words->reason.length > 0)
         text_add(&words->reason, ", but waiting for a core can explain that");
 }
 
 /* ---- both ---- */
 
-static void tell_run(const struct campaign_run *run, struct entry *entry, struct advice *words) {
-    const struct survey_row *row = run->own;
-    const enum impact proof = row->plan.fault->survey->proof;
+/* An election that only the repair made possible is not a failover. */
+static void mark_lower_bounds(struct summary *summary, const struct phase_evidence *failover,
+                              bool was_down) {
+    summary->is_lower_bound = was_down;
+    summary->failover_us = SUMMARY_UNMEASURED;
+    summary->is_busy[SUMMARY_FAILOVER] = false;
+    summary->leadership = LEADERSHIP_VACANT;
+    summary->failover_due_us = failover->until_us - failover->from_us;
+}
 
-    entry->is_skipped = entry->exit == EXIT_HOLDS && row->proof.impacts.count[proof] == 0;
-    if (entry->is_skipped) {
-        impact_describe(proof, 0, &words->reason);
-        text_add(&words->reason, ", so the fault touched nothing");
+/* The times of a row leave its last step out, but what that finds lost or repeated counts. */
+static void take_numbers(const struct survey_row *row, struct entry *entry) {
+    struct summary *summary = &entry->summary;
+    if (survey_row_has_last_step(row)) {
+        const struct summary whole = *summary;
+        *summary = row->summary;
+        summary->lost_writes = whole.lost_writes;
+        summary->machine_busy |= entry->cause == CAUSE_BUSY_MACHINE;
+        if (entry->exit != EXIT_HOLDS)
+            summary->jobs = whole.jobs;
+        entry->figure[SURVEY_LAST_STEP_US] = survey_row_last_step_us(row);
     }
+
+    const struct phase_evidence *failover = &row->phase[PHASE_FAILOVER];
+    const struct fault_survey *fault = row->plan.fault->survey;
+    if (row->was_down_at_repair || failover->gap != GAP_NONE)
+        mark_lower_bounds(summary, failover, row->was_down_at_repair);
+    if (entry->has_store && row->repair_us != TIME_NEVER &&
+        (failover->gap == GAP_STORE || (fault->is_total && fault->course == COURSE_LASTING)))
+        mark_lower_bounds(&entry->store, failover, entry->store.downtime_us > 0);
+}
+
+/* The worst missed phase is the reason, unless a property was violated.  The others are remarks. */
+static void describe_missed_phases(const struct campaign_run *run, struct advice *words) {
+    const struct survey_row *row = run->own;
+    for (enum survey_phase phase = 0; phase < SURVEY_PHASES; phase++) {
+        if (row->phase[phase].gap == GAP_NONE || row->phase[phase].gap == GAP_SAFETY)
+            continue;
+
+        const bool is_reason =
+            run->result.property == PROPERTY_COUNT && phase == survey_row_missed_phase(row);
+        evidence_describe(row, phase, is_reason ? &words->reason : &words->remarks);
+        text_add_char(&words->remarks, '\n');
+        if (is_reason)
+            evidence_advise(row, phase, &words->remedies);
+    }
+}
+
+static void describe_run(const struct campaign_run *run, struct entry *entry,
+                         struct advice *words) {
+    const struct survey_row *row = run->own;
+    take_numbers(row, entry);
+    describe_missed_phases(run, words);
+    evidence_describe_calls(row, &words->remarks);
+
+    entry->is_skipped =
+        entry->exit == EXIT_HOLDS && row->phase[PHASE_FAULT].result == PHASE_SKIPPED;
+    if (entry->is_skipped)
+        evidence_describe(row, PHASE_FAULT, &words->reason);
+    if (row->was_forced_down && row->plan.fault->survey->course != COURSE_NO_FAULT)
+        text_addf(&words->remarks, "the shutdown of %s took over %s, and was ended by force\n",
+                  short_names(row->targets).data, summary_time(SURVEY_GRACE_US).data);
 
     summary_describe_mishaps(&entry->store, "in the store, ", &words->remarks);
     if (!survey_row_is_of_service(row))
-        tell_system(run, entry, words);
-    else if (row->trial.stage == TRIAL_OVER)
-        tell_service(run, entry, words);
+        describe_system(run, entry, words);
+    else if (row->service.closed_us > 0 && !entry->is_skipped)
+        describe_service(run, entry, words);
 
-    if (entry->cause == CAUSE_GAVE_UP)
-        text_add(&words->remedies, PATIENCE_ADVICE "\n");
+    if (entry->exit != EXIT_HOLDS && run->result.has_started && row->fault_us == TIME_NEVER)
+        entry->figure[SURVEY_FAILED_BY] = SURVEY_BEFORE_FAULT;
+    if (entry->cause == CAUSE_GAVE_UP && survey_row_missed_phase(row) == SURVEY_PHASES)
+        text_add(&words->remedies, SURVEY_PATIENCE_ADVICE "\n");
 }
 
 /* The run's own remarks become details. */
@@ -251,7 +230,7 @@ static void replace_words(struct results *results, const struct campaign_run *ru
     const struct survey_row *row = run->own;
     struct advice words = { text_local(WORDS_BYTES), text_local(WORDS_BYTES),
                             text_local(WORDS_BYTES) };
-    tell_run(run, entry, &words);
+    describe_run(run, entry, &words);
     if (words.reason.length > 0)
         entry->reason = results_copy(results, words.reason.data);
 
@@ -292,15 +271,39 @@ static void note_caveats(struct results *results, const struct campaign_run *run
     results_add_lines(results, &results->notes, note.data);
 }
 
-static void note_client(struct results *results, const struct campaign_run *run) {
+/* Notes what the evidence rests on, where that is weaker than usual. */
+static void note_assumptions(struct results *results, const struct campaign_run *run) {
+    const struct survey_row *row = run->own;
     struct text note = text_local(WORDS_BYTES);
-    header_add_client(&run->spec.header, &note);
-    if (note.length == 0)
+
+    if (system_setup(&run->spec.header)->is_failover_assumed && survey_row_is_of_service(row))
+        text_addf(&note, "A lease of %s was assumed. Give yours with --lease.\n",
+                  short_duration(SERVICE_LEASE_US).data);
+    else if (system_setup(&run->spec.header)->is_failover_assumed)
+        text_addf(&note, "A failover time of %s was assumed. Give yours with --set failover.\n",
+                  short_duration(SYSTEM_FAILOVER_US).data);
+
+    results_add_lines(results, &results->notes, note.data);
+}
+
+/* Notes a clause, which may be empty, as a sentence. */
+static void note_clause(struct results *results, struct text *clause) {
+    if (clause->length == 0)
         return;
 
-    note.data[0] = (char)toupper((unsigned char)note.data[0]);
-    text_add_char(&note, '.');
-    results_add_lines(results, &results->notes, note.data);
+    clause->data[0] = (char)toupper((unsigned char)clause->data[0]);
+    text_add_char(clause, '.');
+    results_add_lines(results, &results->notes, clause->data);
+}
+
+static void note_methods(struct results *results, const struct campaign_run *run) {
+    struct text client = text_local(WORDS_BYTES), members = text_local(WORDS_BYTES);
+    if (run->result.verdict.summary.downtime_us != SUMMARY_UNMEASURED)
+        header_add_client(&run->spec.header, &client);
+    health_describe_method(&system_state(&run->result.account)->health, &members);
+
+    note_clause(results, &client);
+    note_clause(results, &members);
 }
 
 static void clear_figures(struct entry *entry) {
@@ -331,9 +334,9 @@ struct entry *survey_entry_add(struct results *results, const struct campaign_ru
     clear_figures(entry);
     if (entry->is_measured) {
         replace_words(results, run, entry);
-        if (entry->summary.downtime_us != SUMMARY_UNMEASURED)
-            note_client(results, run);
+        note_methods(results, run);
         note_caveats(results, run);
+        note_assumptions(results, run);
         results_json_add_facts(results, entry, write_facts, run->own);
     }
 

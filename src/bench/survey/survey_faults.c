@@ -2,6 +2,7 @@
 #include "bench/survey/survey_faults.h"
 
 #include <stddef.h>
+#include <string.h>
 
 #include "core/base/require.h"
 #include "core/base/text.h"
@@ -51,7 +52,8 @@ static const struct fault_form *original_of(const struct fault_form *self) {
 
 void survey_fault_add_beginning(const struct fault_form *self, struct form_words words,
                                 struct text *out) {
-    words.target = self->survey->target != NULL ? self->survey->target : "leader";
+    if (words.target == NULL)
+        words.target = self->survey->target != NULL ? self->survey->target : "leader";
     words.step = self->survey->step;
     ENSURE(form_words_fill(&words, original_of(self)->begin, "\n", out));
 }
@@ -95,4 +97,23 @@ const char *survey_fault_why_not(const char *name, const struct trace_header *he
     }
 
     return "is a fault of a real system, and not of a service with a lock";
+}
+
+void survey_statements_add(const char *statements, int64_t after_us, struct text *out) {
+    for (const char *at = statements, *end = at + strlen(at); at < end;) {
+        size_t length;
+        const char *line = text_next_line(&at, end, &length);
+        if (length == 0)
+            continue;
+
+        if (line[0] != '+')
+            text_addf(out, "+%lldms ", (long long)(after_us / US_PER_MS));
+        text_addf(out, "%.*s\n", (int)length, line);
+        after_us = 0;
+    }
+}
+
+void survey_statements_parse(const char *lines, struct scenario *out) {
+    struct statement_error error;
+    ENSURE(scenario_parse(lines, strlen(lines), "survey", out, &error, 1) == 0);
 }

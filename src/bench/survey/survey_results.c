@@ -34,6 +34,10 @@ static bool is_worse(const struct entry *entry, const struct entry *other) {
          entry->summary.app.downtime_us != other->summary.app.downtime_us))
         return entry->summary.app.downtime_us > other->summary.app.downtime_us;
 
+    /* The length of an outage that nothing can ride out says nothing about the subject. */
+    if (entry->exit == EXIT_HOLDS && entry->summary.is_lower_bound != other->summary.is_lower_bound)
+        return other->summary.is_lower_bound;
+
     const bool goes_by_split =
         entry->exit == EXIT_VIOLATED &&
         table_rank(entry, SUMMARY_SPLIT_BRAIN) != table_rank(other, SUMMARY_SPLIT_BRAIN);
@@ -76,9 +80,10 @@ static void describe_worst(const struct entry *worst, struct text *out) {
     else if (worst->cause == CAUSE_NOT_STARTED || worst->exit == EXIT_USAGE)
         text_add(out, worst->reason);
     else if (worst->exit != EXIT_HOLDS && is_baseline)
-        text_addf(out, "without any fault%s, %s",
-                  worst->figure[SURVEY_SUCCESSORS] != SUMMARY_UNMEASURED ? " but the final crash"
-                                                                         : "",
+        text_addf(out, "%s, %s",
+                  worst->figure[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT
+                      ? "without any fault"
+                      : "after the restart of a waiting copy",
                   worst->reason);
     else if (worst->exit != EXIT_HOLDS)
         text_addf(out, "with %s, %s", fault, worst->reason);
@@ -177,8 +182,12 @@ static bool needs_reason(const struct results *results, const struct entry *entr
     if (entry->is_skipped && !entry->is_measured) /* one note speaks for all of these */
         return false;
 
+    const int64_t failed_by = entry->figure[SURVEY_FAILED_BY];
+    if (failed_by == SURVEY_BEFORE_FAULT)
+        return worst != NULL && !text_equal(entry->reason, worst->reason);
+
     return (entry->is_skipped || entry->exit != EXIT_HOLDS) && entry->cause != CAUSE_INTERRUPTED &&
-           entry->figure[SURVEY_FAILED_BY] == SUMMARY_UNMEASURED && entry != worst;
+           failed_by == SUMMARY_UNMEASURED && entry != worst;
 }
 
 static void add_row_lines(const struct results *results, enum audience audience,
@@ -258,20 +267,10 @@ static void add_rows(const struct results *results, enum audience audience, stru
 
 /* ---- the whole ---- */
 
-/* A node stays down for as long as an application is waited for. */
-static bool may_last_longer(const struct results *results) {
-    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
-        if (group.shown->summary.app.is_measured)
-            return true;
-    }
-
-    return false;
-}
-
 static void describe_setup(const struct results *results, struct text *out) {
     text_addf(out, "%s nodes", short_count((uint64_t)results->total[SURVEY_NODES]).data);
     if (results->total[SURVEY_FAULT_US] > 0)
-        text_addf(out, ", faults of %s%s", may_last_longer(results) ? "at least " : "",
+        text_addf(out, ", faults of at least %s",
                   short_seconds(results->total[SURVEY_FAULT_US]).data);
 }
 
@@ -314,7 +313,6 @@ const struct results_kind survey_results = {
     .name = "survey",
     .figure[SURVEY_FAILED_BY] = "failed_by",
     .figure[SURVEY_LAST_STEP_US] = "last_step_us",
-    .figure[SURVEY_SUCCESSORS] = "successors",
     .total[SURVEY_NODES] = { "nodes", TOTAL_IS_MAXIMUM },
     .total[SURVEY_FAULT_US] = { "fault_us", TOTAL_IS_MAXIMUM },
     .conclude = conclude,

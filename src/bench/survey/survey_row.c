@@ -1,121 +1,803 @@
-/* Finds the beginning and the end of a fault among the events. */
+/* A row is a list of steps.  Each is a function that is called until it returns true. */
 #include "bench/survey/survey_row.h"
 
 #include <string.h>
 
 #include "bench/survey/survey_faults.h"
-#include "core/scenario/recovery.h"
-#include "core/trace/availability.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/busy.h"
 #include "core/trace/command.h"
 #include "core/trace/state.h"
 #include "core/trace/summary.h"
+#include "systems/subject/judge/properties.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/app.h"
+#include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 
-void survey_row_begin(struct survey_row *self, struct survey_plan plan) {
-    *self = (struct survey_row){ .plan = plan, .fault_us = TIME_NEVER, .repair_us = TIME_NEVER };
-    self->proof.old = NODE_NONE;
-    self->last_step.new_holder = NODE_NONE;
-    self->last_step.from_us = TIME_NEVER;
-    self->link.end[1].node = 1; /* so that it is a link even before one is chosen */
-    trial_begin(&self->trial, plan.fault, &self->plan.times);
+#define EFFECT_MARGIN_US (15 * US_PER_S) /* beyond P, for a fault to touch something */
+#define COMPARISON_US (5 * US_PER_S)     /* one that begins at the deadline may still finish */
+#define TCP_BACKOFF_MAX_US (120 * US_PER_S)
+enum {
+    MAX_EXTENSIONS = 3, /* a busy machine adds at most so many timeouts to a deadline */
+    RIVAL_WINDOWS = 4,  /* an old leader that is still active is observed for so many */
+};
+
+/* The arguments of a step. */
+struct row_step {
+    struct survey_row *row;
+    const struct fault_survey *fault;
+    const struct monitor *monitor;
+    const struct state *state;
+    const struct system_state *system;
+    const struct system_setup *setup;
+    int64_t now_us;
+    bool is_new; /* this is its first call */
+    struct survey_action *out;
+};
+
+/* ---- durations ---- */
+
+static int64_t window_us(const struct row_step *self) {
+    return steady_window_us(self->state, self->monitor->header.programs.overlap_us);
 }
 
-bool survey_row_is_of_service(const struct survey_row *self) {
-    return self->plan.fault->survey->scope != FOR_SYSTEM;
+/* Returns a duration in which a fault is detected, and its consequences show. */
+static int64_t detection_us(const struct row_step *self) {
+    const int64_t failover_us = self->setup->failover_us;
+    return steady_whole_periods_us(self->state, failover_us + failover_us / 4 + window_us(self));
 }
 
-static bool is_repair(const struct survey_row *self, const struct command *command) {
-    const char *repair = survey_fault_repair(self->plan.fault);
-    const char *first_word = text_temp("%.*s", (int)strcspn(repair, " "), repair);
-    return command_info_of(command) == command_by_word(first_word);
+static int64_t soak_us(const struct row_step *self) {
+    const int64_t given_us = self->row->plan.fault_time_us;
+    return time_max(steady_whole_periods_us(self->state, given_us > 0 ? given_us : SURVEY_SOAK_US),
+                    detection_us(self));
 }
 
-static void begin_fault(struct survey_row *self, const struct state *state, int64_t now_us) {
-    const uint8_t leader =
-        survey_row_is_of_service(self) ? self->trial.failover.old_holder : self->proof.old;
-    survey_proof_begin(&self->proof, state, leader);
-
-    self->fault_us = now_us;
-    self->down_before_us = writes_cost(&system_state(state)->writes, 0, now_us).paused_us;
+/* Returns --set patience, or else the default plus extra_us. */
+static int64_t timeout_us(const struct row_step *self, int64_t extra_us) {
+    const int64_t us = header_deadline_us(&self->monitor->header);
+    return self->setup->given_patience_us > 0 ? us
+                                              : steady_whole_periods_us(self->state, us + extra_us);
 }
 
-/* Follows the last step of a real system, which is the only crash after the fault has begun.
- * Returns whether the event belongs to it. */
-static bool follow_last_step(struct survey_row *self, const struct state *state,
-                             const struct event *event) {
-    struct trial_takeover *step = &self->last_step;
-    if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_CRASH) {
-        step->old_holder = set_first(event->command.who);
-        step->from_us = event->t_us;
+/* ---- actions ---- */
+
+static bool wait_for(const struct row_step *self, const char *what, int64_t deadline_us) {
+    self->out->waits_for = what;
+    self->out->since_us = self->row->step_us;
+    self->out->deadline_us = deadline_us;
+    return false;
+}
+
+/* Adds statements to the row's scenario, to be run at at_us. */
+static void record(const struct row_step *self, int64_t at_us, const char *statements) {
+    struct survey_row *row = self->row;
+    const size_t length = strlen(row->script);
+    struct text rest = text_in(row->script + length, sizeof row->script - length);
+
+    survey_statements_add(statements, time_max(at_us - row->script_us, 0), &rest);
+    row->script_us = self->now_us;
+}
+
+/* Runs statements, and records them as `recorded`. */
+static bool run_as(const struct row_step *self, const char *statements, const char *recorded) {
+    struct text lines = text_in(self->out->statements, sizeof self->out->statements);
+    if (statements[0] == '\0')
+        return true;
+
+    self->out->kind = SURVEY_RUN;
+    survey_statements_add(statements, 0, &lines);
+    record(self, self->now_us, recorded);
+    self->row->script_us = TIME_NEVER;
+    return true;
+}
+
+/* ---- phases ---- */
+
+static bool has_failed(const struct row_step *self) {
+    return self->monitor->verdict.violations > 0 ||
+           survey_row_missed_phase(self->row) != SURVEY_PHASES;
+}
+
+static struct phase_evidence *begin_phase(const struct row_step *self, enum survey_phase which,
+                                          int64_t limit_us) {
+    struct phase_evidence *phase = &self->row->phase[which];
+    *phase = (struct phase_evidence){ .from_us = self->now_us,
+                                      .timeout_us = limit_us,
+                                      .served = streak_begin(self->now_us),
+                                      .leader = self->row->leader,
+                                      .successor = NODE_NONE };
+    self->row->compared_us = TIME_NEVER;
+    return phase;
+}
+
+static bool end_phase(const struct row_step *self, struct phase_evidence *phase,
+                      enum phase_result result) {
+    phase->result = result;
+    phase->until_us = self->now_us;
+    self->out->kind = SURVEY_REPORT;
+    self->out->phase = (enum survey_phase)(phase - self->row->phase);
+    return true;
+}
+
+/* Returns for how long the nodes have waited for a core, if that can explain the delay. */
+static int64_t excused_us(const struct row_step *self, const struct phase_evidence *phase) {
+    const struct node_set broken = health_broken(self->state, self->now_us);
+    if (!set_is_empty(set_and(broken, phase->unhealthy)) ||
+        (self->system->writes.has_outside && health_client_is_starved(self->state, CLIENT_OUTSIDE)))
+        return 0;
+    return busy_waited_us(&self->state->busy, phase->from_us, self->now_us);
+}
+
+static int64_t deadline_us(const struct row_step *self, const struct phase_evidence *phase,
+                           int64_t from_us) {
+    return from_us + phase->timeout_us +
+           time_min(excused_us(self, phase), MAX_EXTENSIONS * phase->timeout_us);
+}
+
+/* The one rule for missing evidence: it is a failure only if the deadline is not our guess. */
+static bool miss_deadline(const struct row_step *self, struct phase_evidence *phase,
+                          enum phase_gap gap) {
+    const bool is_binding = self->setup->given_patience_us > 0 || !self->setup->is_failover_assumed;
+    /* A service's lease says nothing about how long its store takes to restart. */
+    const bool awaits_store = gap == GAP_STORE && phase != &self->row->phase[PHASE_FAILOVER];
+
+    phase->gap = gap;
+    phase->was_overloaded = excused_us(self, phase) > MAX_EXTENSIONS * phase->timeout_us;
+    return end_phase(self, phase,
+                     is_binding && !awaits_store && !phase->was_overloaded ? PHASE_FAILED
+                                                                           : PHASE_INCONCLUSIVE);
+}
+
+/* ---- waiting for evidence ---- */
+
+/* What a phase needs beyond one window of service. */
+struct phase_goal {
+    const char *what;  /* completes "waiting for ..." */
+    int64_t until_us;  /* the service must last at least until then */
+    bool needs_health; /* of all nodes, throughout the window */
+    bool lacks_takeover;
+};
+
+/* Returns when the phase began, or when the store came back after that. */
+static int64_t store_back_us(const struct row_step *self, const struct phase_evidence *phase) {
+    const int64_t away_us = self->row->service.store_away_us;
+    return time_min(time_max(phase->from_us, away_us), phase->from_us + phase->timeout_us);
+}
+
+static void observe_service(const struct row_step *self, struct phase_evidence *phase) {
+    const struct node_set leaders =
+        set_and(state_leaders(self->state, self->now_us), steady_reachable(self->state));
+    const struct node_set others =
+        phase->leader != NODE_NONE ? set_without(leaders, phase->leader) : leaders;
+
+    streak_update(&phase->served, self->state, self->now_us);
+    if (phase->successor == NODE_NONE && !set_is_empty(others)) {
+        phase->successor = set_first(others);
+        phase->takeover_us = self->now_us;
     }
+}
 
-    if (step->from_us == TIME_NEVER) {
-        if (event->kind == EVENT_EXPECT)
-            self->before_last_step = summary_of(state, event->t_us);
+static void note_unhealthy(const struct row_step *self, struct phase_evidence *phase,
+                           struct node_set nodes) {
+    struct text problem = text_in(phase->problem, sizeof phase->problem);
+    steady_describe_unhealthy(self->state, nodes, self->now_us, &problem);
+    phase->unhealthy = nodes;
+}
+
+/* A comparison also shows why a member does not become ready, so one starts at half-time. */
+static void ask_for_reasons(const struct row_step *self, const struct phase_evidence *phase) {
+    if (self->system->health.compares_data && self->row->probed_us < phase->from_us &&
+        self->now_us > phase->from_us + phase->timeout_us / 2) {
+        self->row->probed_us = self->now_us;
+        self->out->kind = SURVEY_COMPARE;
+    }
+}
+
+/* An unhealthy node restarts the window, and is remembered for that long, since it may flap. */
+static void observe_health(const struct row_step *self, struct phase_evidence *phase) {
+    struct survey_row *row = self->row;
+    const struct node_set nodes = steady_unhealthy(self->state, phase->from_us, self->now_us);
+
+    if (!set_is_empty(nodes)) {
+        note_unhealthy(self, phase, nodes);
+        phase->served = streak_begin(self->now_us);
+        row->unhealthy_us = self->now_us;
+        row->compared_us = TIME_NEVER;
+        ask_for_reasons(self, phase);
+    } else if (self->now_us > row->unhealthy_us + 2 * window_us(self)) {
+        note_unhealthy(self, phase, SET_EMPTY);
+    }
+}
+
+/* Has the members' data been found equal?  The first call in a window asks for the comparison. */
+static bool members_match(const struct row_step *self, struct phase_evidence *phase) {
+    struct survey_row *row = self->row;
+    if (self->system->has_roles_by_work)
+        return true;
+
+    if (row->compared_us == TIME_NEVER) {
+        row->compared_us = self->now_us;
+        self->out->kind = SURVEY_COMPARE;
         return false;
     }
 
-    if (event->kind == EVENT_LEASE && event->node != step->old_holder &&
-        step->new_holder == NODE_NONE) {
-        step->new_holder = event->node;
-        step->took_us = event->t_us - step->from_us;
+    note_unhealthy(
+        self, phase,
+        health_unhealthy(self->state, self->system->nodes, row->compared_us, self->now_us));
+    return set_is_empty(phase->unhealthy);
+}
+
+static void record_goal(const struct row_step *self, const struct phase_evidence *phase,
+                        const struct phase_goal *goal) {
+    const int64_t limit_us = (phase->timeout_us + 2 * window_us(self)) / US_PER_S * US_PER_S;
+    const struct short_text limit = short_duration(limit_us);
+    struct text lines = text_local(SURVEY_STATEMENTS_BYTES);
+
+    if (goal->lacks_takeover && self->fault->scope != FOR_REPLICAS)
+        text_addf(&lines, "expect leader in others within %s\n", limit.data);
+    text_addf(&lines, "expect %s within %s\n", goal->needs_health ? "steady" : "served",
+              limit.data);
+    if (goal->needs_health && !self->system->has_roles_by_work)
+        text_addf(&lines, "expect ready within %s\n", limit.data);
+
+    record(self, phase->has_served ? goal->until_us - window_us(self) : 0, lines.data);
+}
+
+static enum phase_gap find_gap(const struct row_step *self, struct phase_evidence *phase,
+                               bool is_served) {
+    const bool lacks_store = state_store_is_away(self->state);
+    if (!lacks_store && !set_is_empty(phase->unhealthy))
+        return GAP_HEALTH;
+    if (is_served)
+        return GAP_TAKEOVER;
+
+    text_copy(phase->problem, sizeof phase->problem, steady_unserved_text(self->state));
+    return lacks_store ? GAP_STORE : GAP_SERVICE;
+}
+
+/* Waits until the goal is met or the deadline has passed, and then ends the phase. */
+static bool await(const struct row_step *self, struct phase_evidence *phase,
+                  struct phase_goal goal) {
+    const struct streak *streak = &phase->served;
+    if (goal.needs_health)
+        observe_health(self, phase);
+
+    const int64_t window_end_us = time_plus(streak->first_us, window_us(self));
+    const int64_t end_us = time_max(window_end_us, goal.until_us);
+    const bool is_served = streak_reaches(streak, self->state, end_us, self->now_us);
+    phase->has_served |= streak_reaches(streak, self->state, window_end_us, self->now_us);
+
+    const bool is_met =
+        is_served && !goal.lacks_takeover && (!goal.needs_health || members_match(self, phase));
+    if (self->out->kind == SURVEY_COMPARE)
+        return false;
+
+    /* Harm that comes late gets a whole timeout, and a streak that began in time may finish. */
+    int64_t from_us =
+        state_store_is_away(self->state) ? phase->from_us : store_back_us(self, phase);
+    if (phase->has_served && !goal.lacks_takeover)
+        from_us = time_max(from_us, goal.until_us);
+    int64_t last_us = deadline_us(self, phase, from_us);
+    if (streak->first_us <= last_us)
+        last_us = time_max(last_us, end_us + streak->max_gap_us + COMPARISON_US);
+    if (!is_met && self->now_us < last_us)
+        return wait_for(self, goal.what, last_us);
+
+    record_goal(self, phase, &goal);
+    for (uint8_t node = 0; node < self->state->elect.nodes; node++)
+        phase->member[node] = *health_of(self->state, node);
+    phase->checked = self->system->is_store ? state_copies(self->state) : self->system->nodes;
+    if (!is_met)
+        return miss_deadline(self, phase, find_gap(self, phase, is_served));
+
+    note_unhealthy(self, phase, SET_EMPTY);
+    return end_phase(self, phase, PHASE_PASSED);
+}
+
+/* ---- baseline ---- */
+
+static bool check_baseline(const struct row_step *self) {
+    struct phase_evidence *phase = &self->row->phase[PHASE_BASELINE];
+    if (self->is_new)
+        begin_phase(self, PHASE_BASELINE, timeout_us(self, 0));
+
+    const int64_t until_us =
+        phase->from_us + (self->fault->course == COURSE_NO_FAULT ? soak_us(self) : window_us(self));
+    observe_service(self, phase);
+    if (has_failed(self) && self->now_us >= until_us) {
+        phase->gap = GAP_SAFETY;
+        record(self, self->now_us, "end");
+        return end_phase(self, phase,
+                         self->monitor->is_in_doubt ? PHASE_INCONCLUSIVE : PHASE_FAILED);
+    }
+
+    return await(self, phase,
+                 (struct phase_goal){ "the baseline", until_us, .needs_health = true });
+}
+
+/* ---- fault ---- */
+
+/* Returns the targets of the fault, as a statement names them. */
+static struct short_text target_words(const struct row_step *self) {
+    const struct survey_link_end *end = self->row->link.end;
+    if (self->fault->course == COURSE_EACH_LINK)
+        return short_format("%s %s", node_name(end[0].node), node_name(end[1].node));
+    if (self->fault->course == COURSE_ROLLING)
+        return short_format("%s", node_name(self->row->round));
+    return short_format("%s", self->fault->target != NULL ? self->fault->target : "leader");
+}
+
+static bool inject(const struct row_step *self) {
+    struct survey_row *row = self->row;
+    const struct short_text target = target_words(self);
+    const struct form_words words = { .target = target.data,
+                                      .from = node_name(row->link.end[0].node),
+                                      .to = node_name(row->link.end[1].node) };
+    struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
+
+    row->preparation.action = action_for_fault(self->setup->preparations, row->plan.fault->name);
+    row->procedure.action = action_for_fault(self->setup->procedures, row->plan.fault->name);
+    if (row->preparation.action.data[0] != '\0')
+        text_addf(&statements, "call %s %s\n", row->preparation.action.data, target.data);
+    if (header_is_scheduled(&self->monitor->header))
+        text_add(&statements, "wait job\n");
+    survey_fault_add_beginning(row->plan.fault, words, &statements);
+
+    /* Each job may have a lock of its own, whose lease no takeover would reveal. */
+    const bool hides_lease = self->setup->groups.has_job && self->setup->is_failover_assumed &&
+                             self->fault->target == NULL &&
+                             self->fault->proof != IMPACT_NODES_STOPPED;
+    row->observation_us = hides_lease ? soak_us(self) : detection_us(self);
+
+    begin_phase(self, PHASE_FAULT, timeout_us(self, 0));
+    return run_as(self, statements.data, statements.data);
+}
+
+static bool is_shutting_down(const struct state *state) {
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (state->node[node].live && state->node[node].stop_cause == STOP_SHUTDOWN)
+            return true;
+    }
+
+    return false;
+}
+
+static bool check_effect(const struct row_step *self) {
+    const struct survey_row *row = self->row;
+    struct phase_evidence *phase = &self->row->phase[PHASE_FAULT];
+
+    if (is_shutting_down(self->state)) {
+        const bool must_stop = self->fault->course == COURSE_ROLLING;
+        const int64_t last_us =
+            must_stop ? deadline_us(self, phase, row->step_us) : row->step_us + SURVEY_GRACE_US;
+        if (self->now_us < last_us)
+            return wait_for(self, "the shutdown", last_us);
+        if (!must_stop)
+            return end_phase(self, phase, PHASE_PASSED);
+
+        record(self, self->now_us,
+               text_temp("expect role %s down within 1s", node_name(row->round)));
+        return miss_deadline(self, phase, GAP_SHUTDOWN);
+    }
+
+    if (row->impacts.count[self->fault->proof] > 0)
+        return end_phase(self, phase, PHASE_PASSED);
+
+    const int64_t last_us = row->step_us + time_max(self->setup->failover_us + EFFECT_MARGIN_US,
+                                                    row->plan.fault_time_us);
+    return self->now_us < last_us ? wait_for(self, "the fault to take effect", last_us)
+                                  : end_phase(self, phase, PHASE_SKIPPED);
+}
+
+/* ---- failover ---- */
+
+/* Does a new leader show that the fault was detected?  Not where nodes share or rotate the role. */
+static bool has_detected(const struct row_step *self, const struct phase_evidence *phase) {
+    return phase->successor != NODE_NONE && phase->leader != NODE_NONE &&
+           !self->state->has_many_leaders && !work_has_breaks(&self->system->work, 0);
+}
+
+/* Has the old leader been active beside its successor, without a violation so far? */
+static bool has_rival(const struct row_step *self, const struct phase_evidence *phase) {
+    const struct work_copy *old = &self->system->work.copy[phase->leader];
+    if (self->state->broken[PROPERTY_S2] > 0)
+        return false;
+    if (!state_goes_by_work(self->state))
+        return set_has(state_awake_leaders(self->state, self->now_us), phase->leader);
+
+    return old->worked_us > phase->takeover_us && old->told_us < old->worked_us && old->exits == 0;
+}
+
+/* Returns until when the fault has to be observed. */
+static int64_t observed_until_us(const struct row_step *self, const struct phase_evidence *phase) {
+    const int64_t held_us =
+        phase->from_us + time_max(self->row->plan.fault_time_us, self->setup->lease_us);
+    if (has_detected(self, phase))
+        return time_max(held_us,
+                        phase->takeover_us +
+                            window_us(self) * (has_rival(self, phase) ? RIVAL_WINDOWS : 1));
+
+    const int64_t from_us = self->fault->is_total ? phase->from_us : store_back_us(self, phase);
+    return time_max(held_us, from_us + self->row->observation_us);
+}
+
+static bool check_failover(const struct row_step *self) {
+    struct survey_row *row = self->row;
+    struct phase_evidence *phase = &row->phase[PHASE_FAILOVER];
+    if (self->is_new)
+        begin_phase(self, PHASE_FAILOVER, timeout_us(self, 0))->leader =
+            row->phase[PHASE_FAULT].leader;
+
+    const bool is_repaired = row->repair_us != TIME_NEVER;
+    if (row->phase[PHASE_FAULT].result != PHASE_PASSED || (self->fault->is_total && is_repaired))
+        return end_phase(self, phase, PHASE_SKIPPED);
+
+    observe_service(self, phase);
+    const int64_t until_us = observed_until_us(self, phase);
+    if (self->fault->is_total)
+        return self->now_us < until_us ? wait_for(self, "the end of the fault", until_us)
+                                       : end_phase(self, phase, PHASE_SKIPPED);
+
+    const bool has_moved = self->fault->scope == FOR_REPLICAS ? row->service.has_store_moved
+                                                              : phase->successor != NODE_NONE;
+    return await(self, phase,
+                 (struct phase_goal){ "the failover", until_us,
+                                      .lacks_takeover = self->fault->moves_leader && !has_moved });
+}
+
+/* Has the failover phase ended in an outage?  A service may work on without its store. */
+static bool is_down(const struct row_step *self) {
+    if (!self->fault->is_total && self->row->phase[PHASE_FAILOVER].gap != GAP_SERVICE &&
+        self->row->phase[PHASE_FAILOVER].gap != GAP_STORE)
+        return false;
+
+    return !state_goes_by_work(self->state) || work_cost(&self->system->work, self->now_us).is_down;
+}
+
+/* A repair would reset the connections on which an application hangs, and so hide that. */
+static bool hold_fault(const struct row_step *self) {
+    struct survey_row *row = self->row;
+    const struct app *app = &self->system->app;
+    const int64_t until_us = row->phase[PHASE_FAULT].from_us + row->plan.fault_time_us;
+    if (self->now_us < until_us)
+        return wait_for(self, "the end of the fault", until_us);
+
+    if (app->exists && self->state->broken[PROPERTY_A1] == 0 &&
+        !app_has_settled(app, row->phase[PHASE_FAILOVER].from_us, self->now_us))
+        return wait_for(self, "your application to be served", TIME_NEVER);
+
+    row->was_down_at_repair = survey_fault_repair(row->plan.fault)[0] != '\0' && is_down(self);
+    return true;
+}
+
+/* ---- recovery ---- */
+
+static bool repair(const struct row_step *self) {
+    struct survey_row *row = self->row;
+    struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
+
+    text_add(&statements, survey_fault_repair(row->plan.fault));
+    if (self->setup->has_fencing && !set_is_empty(state_down(self->state)) &&
+        strstr(statements.data, "revive all") == NULL)
+        text_add(&statements, "\nrevive all");
+
+    row->repair_us = self->now_us;
+    row->was_forced_down |= is_shutting_down(self->state);
+    return run_as(self, statements.data, statements.data);
+}
+
+static bool run_procedure(const struct row_step *self) {
+    const struct survey_row *row = self->row;
+    const char *action = row->procedure.action.data;
+    if (action[0] == '\0' || row->phase[PHASE_FAULT].result != PHASE_PASSED)
+        return true;
+
+    struct text statement = text_local(SURVEY_STATEMENTS_BYTES);
+    text_addf(&statement, "call %s", action);
+    for (uint8_t node = 0; node < self->state->elect.nodes; node++) {
+        if (set_has(row->targets, node))
+            text_addf(&statement, " %s", node_name(node));
+    }
+
+    const struct short_text target = target_words(self);
+    return run_as(self, statement.data,
+                  text_temp("call %s %s", action,
+                            text_equal(target.data, "leader") ? "old-leader" : target.data));
+}
+
+/* A restarted standby would hide that old ones no longer compete.  So the last step crashes it
+ * together with the leader, unless it is the only one, which is left to grow old again. */
+static bool is_only_standby_new(const struct row_step *self) {
+    return self->fault->course == COURSE_NO_FAULT && set_count(state_copies(self->state)) == 2;
+}
+
+/* Returns how long the recovery is observed at least.  A lease can still expire after a store has
+ * returned, or after a clock was set back to the true time. */
+static int64_t recovery_minimum_us(const struct row_step *self) {
+    if (is_only_standby_new(self))
+        return soak_us(self);
+    return self->system->is_store && (self->fault->is_total || self->fault->step != NULL)
+               ? self->row->observation_us
+               : 0;
+}
+
+static bool check_recovery(const struct row_step *self) {
+    struct survey_row *row = self->row;
+    struct phase_evidence *phase = &row->phase[PHASE_RECOVERY];
+
+    /* A node may have to start, and TCP backs off for as long as the fault has lasted. */
+    if (self->is_new) {
+        const int64_t fault_length_us = row->repair_us - row->phase[PHASE_FAULT].from_us;
+        begin_phase(self, PHASE_RECOVERY,
+                    timeout_us(self, self->state->ready_us +
+                                         time_min(fault_length_us, TCP_BACKOFF_MAX_US)));
+    }
+
+    observe_service(self, phase);
+    const int64_t back_us = store_back_us(self, phase);
+    if (await(self, phase,
+              (struct phase_goal){ "the recovery", back_us + recovery_minimum_us(self),
+                                   .needs_health = true }))
+        return true;
+
+    /* Without writes to read back, waiting for the deadline cannot change a failed row. */
+    const bool is_decided = self->monitor->verdict.exit == EXIT_VIOLATED &&
+                            state_goes_by_work(self->state) && phase->served.first_us == TIME_NEVER;
+    if (!is_decided || self->now_us < back_us + row->observation_us)
+        return false;
+
+    record(self, self->now_us, "end");
+    return end_phase(self, phase, PHASE_NOT_REACHED);
+}
+
+/* ---- the last step ---- */
+
+/* Is a takeover the only way to see that the standbys are of any use? */
+static bool needs_last_step(const struct row_step *self) {
+    const bool has_only_roles = header_is_own_system(&self->monitor->header) &&
+                                !self->setup->has_clients && !self->setup->has_app;
+    return (self->system->has_roles_by_work || has_only_roles) && !self->state->has_many_leaders;
+}
+
+/* The crash must neither excuse a missing job nor interrupt one.  So it waits until the jobs so far
+ * are checked, and then for the break after a job, if there is any. */
+static bool awaits_jobs(const struct row_step *self) {
+    const struct work *work = &self->system->work;
+    if (!work_is_scheduled(work))
+        return false;
+
+    const int64_t idle_us = work_idle_us(work, 0), from_us = self->row->step_us;
+    const bool is_break = self->now_us - work->copy[work->lock[0].worker].worked_us < idle_us / 3 &&
+                          set_is_empty(work->lock[0].open);
+    return self->now_us < jobs_open_us(&self->system->jobs, from_us) ||
+           (!is_break && self->now_us < from_us + idle_us);
+}
+
+static bool crash_leader(const struct row_step *self) {
+    struct survey_row *row = self->row;
+    if (!needs_last_step(self) || has_failed(self))
+        return true;
+    if (awaits_jobs(self))
+        return wait_for(self, "the end of a job", TIME_NEVER);
+
+    /* A crash frees every kind of lock, and no service can delay it. */
+    struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
+    text_add(&statements, "crash leader");
+    if (self->fault->course == COURSE_NO_FAULT && !is_only_standby_new(self))
+        text_addf(&statements, " %s", node_name(set_first(row->targets)));
+
+    /* The holder may have kept its token through a wipe, or drawn the same one from a counter that
+     * was reset.  Only the token that an empty store gives to another copy shows which. */
+    const struct tokens *tokens = &self->system->tokens;
+    if (tokens->lock[0].has_token && tokens->wiped_us > tokens->lock[0].taken_us)
+        text_add(&statements, "\ncrash store\nwipe store\nrevive store");
+
+    row->summary = summary_of(self->state, self->now_us);
+    service_log_close(&row->service, self->state, self->now_us);
+    begin_phase(self, PHASE_LAST_STEP, timeout_us(self, 0));
+    return run_as(self, statements.data, statements.data);
+}
+
+/* Has the last step shown that the fault ended before it could be detected? */
+static bool was_fault_too_short(const struct row_step *self) {
+    const struct survey_row *row = self->row;
+    const struct phase_evidence *last = &row->phase[PHASE_LAST_STEP];
+    const int64_t observed_us = self->fault->course == COURSE_NO_FAULT
+                                    ? soak_us(self) + row->observation_us
+                                    : time_max(row->observation_us, row->plan.fault_time_us);
+
+    return self->setup->is_failover_assumed && has_detected(self, last) &&
+           row->phase[PHASE_FAULT].result == PHASE_PASSED &&
+           row->phase[PHASE_FAILOVER].successor == NODE_NONE &&
+           last->takeover_us - store_back_us(self, last) > observed_us + excused_us(self, last);
+}
+
+static bool check_last_step(const struct row_step *self) {
+    struct phase_evidence *phase = &self->row->phase[PHASE_LAST_STEP];
+    if (!survey_row_has_last_step(self->row))
+        return true;
+
+    observe_service(self, phase);
+    if (!await(self, phase, (struct phase_goal){ .what = "the takeover in the last step" }))
+        return false;
+
+    if (phase->result == PHASE_PASSED && was_fault_too_short(self)) {
+        phase->gap = GAP_TOO_SHORT;
+        phase->result = PHASE_INCONCLUSIVE;
     }
 
     return true;
 }
 
+/* ---- the order of the steps ---- */
+
+typedef bool step_function(const struct row_step *self);
+
+/* Goes back to the step after the baseline, until each node has had its turn. */
+static bool repeat_for_next_node(const struct row_step *self) {
+    if (self->row->round + 1 < self->state->elect.nodes) {
+        self->row->round++;
+        self->row->step = 0;
+    }
+
+    return true;
+}
+
+static step_function *const lasting_steps[] = {
+    check_baseline, inject,         check_effect, check_failover,  hold_fault, repair,
+    run_procedure,  check_recovery, crash_leader, check_last_step, NULL,
+};
+
+static step_function *const restart_steps[] = {
+    check_baseline, inject,       check_effect,    repair, check_failover,
+    check_recovery, crash_leader, check_last_step, NULL,
+};
+
+static step_function *const rolling_steps[] = {
+    check_baseline, inject,         check_effect,         repair,
+    run_procedure,  check_recovery, repeat_for_next_node, check_failover,
+    check_recovery, crash_leader,   check_last_step,      NULL,
+};
+
+/* Returns NULL at the end.  Only after a missed failover does a row go on, to count the losses. */
+static step_function *current_step(const struct survey_row *self) {
+    static step_function *const *const steps[] = {
+        [COURSE_LASTING] = lasting_steps, [COURSE_EACH_LINK] = lasting_steps,
+        [COURSE_RESTART] = restart_steps, [COURSE_NO_FAULT] = restart_steps,
+        [COURSE_ROLLING] = rolling_steps,
+    };
+
+    for (enum survey_phase i = 0; i < SURVEY_PHASES; i++) {
+        const struct phase_evidence *phase = &self->phase[i];
+        const bool is_cut_short = phase->until_us > 0 && phase->result == PHASE_NOT_REACHED;
+        if (i != PHASE_FAILOVER && (phase->gap != GAP_NONE || is_cut_short))
+            return NULL;
+    }
+
+    return steps[self->plan.fault->survey->course][self->step];
+}
+
+struct survey_action survey_row_next(struct survey_row *self, const struct monitor *monitor,
+                                     int64_t now_us) {
+    struct survey_action action = { .kind = SURVEY_WAIT };
+    struct row_step step = { .row = self,
+                             .fault = self->plan.fault->survey,
+                             .monitor = monitor,
+                             .state = &monitor->state,
+                             .system = system_state(&monitor->state),
+                             .setup = system_setup(&monitor->header),
+                             .now_us = now_us,
+                             .out = &action };
+
+    self->script_us = time_min(self->script_us, now_us);
+    service_log_time(&self->service, &monitor->state, now_us);
+
+    for (step_function *run; (run = current_step(self)) != NULL;) {
+        step.is_new = self->step_us == TIME_NEVER;
+        self->step_us = time_min(self->step_us, now_us);
+        if (!run(&step))
+            return action;
+
+        self->step++;
+        self->step_us = TIME_NEVER;
+        if (action.kind != SURVEY_WAIT)
+            return action;
+    }
+
+    service_log_close(&self->service, &monitor->state, now_us);
+    return (struct survey_action){ .kind = SURVEY_END };
+}
+
+/* ---- events and results ---- */
+
+void survey_row_begin(struct survey_row *self, struct survey_plan plan) {
+    *self = (struct survey_row){ .plan = plan,
+                                 .fault_us = TIME_NEVER,
+                                 .repair_us = TIME_NEVER,
+                                 .step_us = TIME_NEVER,
+                                 .script_us = TIME_NEVER,
+                                 .leader = NODE_NONE };
+    for (enum survey_phase i = 0; i < SURVEY_PHASES; i++)
+        self->phase[i].leader = self->phase[i].successor = NODE_NONE;
+    service_log_begin(&self->service);
+}
+
+/* Takes a command of the fault. */
+static void note_injection(struct survey_row *self, const struct state *state,
+                           const struct event *event) {
+    const struct fault_survey *fault = self->plan.fault->survey;
+    struct phase_evidence *phase = &self->phase[PHASE_FAULT];
+
+    if (self->fault_us == TIME_NEVER) {
+        phase->leader = self->leader; /* it may have changed during `wait job` */
+        self->fault_us = event->t_us;
+        self->down_before_us = writes_cost(&system_state(state)->writes, 0, event->t_us).paused_us;
+        service_log_fault(&self->service, state, &event->command);
+    }
+
+    if (fault->course == COURSE_EACH_LINK)
+        self->targets = set_with(set_of(self->link.end[0].node), self->link.end[1].node);
+    else if (fault->course == COURSE_ROLLING || fault->target != NULL || phase->leader == NODE_NONE)
+        self->targets = event->command.who;
+    else
+        self->targets = set_of(phase->leader);
+}
+
+static void note_call(struct operator_call *call, const struct event *event) {
+    const enum action_stage stage = system_event(event)->action_stage;
+    if (stage == ACTION_BEGAN || !text_equal(event->own_name, call->action.data))
+        return;
+
+    if (set_is_empty(call->failed))
+        text_copy(call->output, sizeof call->output, event->own_text);
+    if (stage != ACTION_DONE)
+        call->failed = set_with(call->failed, event->node);
+    call->nodes = set_with(call->nodes, event->node);
+}
+
 void survey_row_event(struct survey_row *self, const struct monitor *monitor,
                       const struct event *event) {
     const struct state *state = &monitor->state;
-    const bool disturbs = event->kind == EVENT_COMMAND && command_disturbs(&event->command);
-    if (survey_row_is_of_service(self))
-        trial_event(&self->trial, monitor, event);
+    const struct phase_evidence *fault = &self->phase[PHASE_FAULT];
+    const bool is_injecting = fault->from_us > 0 && fault->until_us == 0;
 
-    /* Of many primaries, another one stands for the leader as soon as the command is applied. */
-    if (self->fault_us == TIME_NEVER) {
-        if (disturbs)
-            begin_fault(self, state, event->t_us);
-        else
-            self->proof.old = state_leader(state, event->t_us);
-        return;
-    }
+    if (is_injecting && event->kind == EVENT_COMMAND && command_disturbs(&event->command) &&
+        system_command_kind(&event->command) != SYSTEM_COMMAND_CALL)
+        note_injection(self, state, event);
+    if (system_event_kind(event) == SYSTEM_EVENT_ACTION)
+        note_call(is_injecting ? &self->preparation : &self->procedure, event);
 
-    if (!survey_row_is_of_service(self) && follow_last_step(self, state, event))
+    self->leader = state_leader(state, event->t_us);
+    if (self->fault_us == TIME_NEVER || survey_row_has_last_step(self))
         return;
 
-    if (self->trial.stage < TRIAL_LAST_STEP)
-        survey_proof_event(&self->proof, state, event);
-    if (disturbs && is_repair(self, &event->command))
-        self->repair_us = time_min(self->repair_us, event->t_us);
-    if (event->kind == EVENT_EXPECT && !event->met && self->repair_us == TIME_NEVER)
-        self->lacks_failover =
-            self->proof.fate == FATE_DOWN && self->plan.fault->survey->course == COURSE_FIXED;
+    /* A fenced node is the system's answer to the fault, and not its impact. */
+    const struct state_node *node = event->node < NODES_MAX ? &state->node[event->node] : NULL;
+    if (event->kind != EVENT_STOP || node == NULL || node->stop_cause != STOP_BY_PEER)
+        impacts_event(&self->impacts, event, node != NULL && node->began_empty);
+
     self->elections += event->kind == EVENT_LEASE;
+    service_log_event(&self->service, state, event, self->repair_us != TIME_NEVER);
 }
 
-bool survey_row_has_settled(struct survey_row *self, const struct monitor *monitor,
-                            int64_t now_us) {
-    const struct state *state = &monitor->state;
-    int64_t again_us = TIME_NEVER;
-    if (!system_state(state)->has_clients || !survey_fault_ends(self->plan.fault))
-        return false;
-
-    if (self->restless_us == 0 ||
-        !recovery_is_ready(state, set_all(state->elect.nodes), now_us, &again_us))
-        self->restless_us = now_us;
-
-    /* A client that has never been served says nothing about the fault. */
-    int64_t from_us = time_max(self->restless_us, state_availability(state, now_us).since_us);
-    for (int i = 0; i < CLIENTS_MAX; i++) {
-        const struct client_writes *client = &system_state(state)->writes.client[i];
-        if (client->last_us > 0)
-            from_us = time_max(from_us, now_us > client->last_us + WRITES_GAP_US + WRITES_LAG_US
-                                            ? now_us
-                                            : client->unbroken_us);
+enum survey_phase survey_row_missed_phase(const struct survey_row *self) {
+    enum survey_phase worst = PHASE_BASELINE;
+    for (enum survey_phase i = 0; i < SURVEY_PHASES; i++) {
+        if (self->phase[i].result > self->phase[worst].result)
+            worst = i;
     }
 
-    return now_us >=
-           from_us + time_max(system_setup(&monitor->header)->failover_us, SURVEY_CALM_US);
+    return self->phase[worst].result > PHASE_PASSED ? worst : SURVEY_PHASES;
+}
+
+int64_t survey_row_last_step_us(const struct survey_row *self) {
+    const struct phase_evidence *last = &self->phase[PHASE_LAST_STEP];
+    return last->successor != NODE_NONE ? last->takeover_us - last->from_us : SUMMARY_UNMEASURED;
 }

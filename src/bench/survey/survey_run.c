@@ -1,16 +1,13 @@
-/* A real system plays a fixed scenario, and a service whatever its trial asks for. */
+/* Carries out the actions of a row's state machine in a run. */
 #include "bench/survey/survey_run.h"
 
 #include <stdlib.h>
 
+#include "bench/survey/survey_evidence.h"
 #include "bench/survey/survey_links.h"
 #include "bench/survey/survey_row.h"
-#include "bench/survey/survey_script.h"
-#include "bench/survey/survey_trial.h"
 #include "campaign/run.h"
-#include "core/base/require.h"
 #include "core/base/text.h"
-#include "core/scenario/statement.h"
 #include "core/trace/state.h"
 #include "runtime/session/session.h"
 #include "systems/subject/trace/action.h"
@@ -20,18 +17,17 @@ struct survey_observer {
     struct campaign_run *job;
     struct survey_row *row;
     struct survey_board *board;
-    struct text script; /* in the row */
+    bool has_ended;
     struct scenario scenario;
 };
 
-/* Leaves the run without a verdict.  It ends when the note has become an event. */
-static void give_up(struct run *run, const char *why) {
+/* Leaves the run without a verdict.  It winds down once the note has become an event. */
+static void give_up(struct survey_observer *self, struct run *run, const char *why) {
     struct command note = { .kind = COMMAND_NOTE, .note_kind = NOTE_GAVE_UP };
     text_copy(note.note, sizeof note.note, why);
     run_submit(run, &note);
+    self->has_ended = true;
 }
-
-/* ---- a real system ---- */
 
 static void choose_link(struct survey_observer *self, struct run *run) {
     const struct session *session = run_session(run);
@@ -56,178 +52,93 @@ static void choose_link(struct survey_observer *self, struct run *run) {
     const int part = (int)self->job->place.part;
     const int index = part > 0 && part == self->board->link_count ? to_last : part;
     if (index < 0 || index >= links.count) {
-        give_up(run, "its cluster has other roles than the first one");
+        give_up(self, run, "its cluster has other roles than the first one");
         return;
     }
 
     self->row->link = links.link[index];
-    survey_script_of_row(self->row, &self->scenario);
-    run_switch_scenario(run, &self->scenario);
 }
 
-/* A row that has failed needs no last step. */
-static bool is_decided(const struct survey_row *row, const struct monitor *monitor) {
-    if (row->fault_us == TIME_NEVER)
-        return monitor->gave_up[0] != '\0' ||
-               (row->plan.has_last_step && state_is_ready(&monitor->state) &&
-                monitor->verdict.violations > 0);
-
-    return row->plan.has_last_step &&
-           (monitor->verdict.expectations_failed > 0 ||
-            (row->last_step.from_us != TIME_NEVER && monitor->verdict.violations > 0));
-}
-
-/* The last line of the scenario waits for the end.  A cluster that has settled need not. */
-static int64_t steer_system(void *context, struct run *run) {
-    struct survey_observer *self = context;
-    const struct session *session = run_session(run);
-
-    if (is_decided(self->row, &session->monitor))
-        run_end(run);
-    else if (session->player.index == session->player.count - 1 &&
-             survey_row_has_settled(self->row, &session->monitor, session->now_us))
-        run_switch_scenario(run, NULL);
-
-    return TIME_NEVER;
-}
-
-/* ---- a service ---- */
-
-/* Raises both to the greater of the two. */
-static void exchange_longest(_Atomic int64_t *shared_us, int64_t *own_us) {
-    int64_t seen_us = *shared_us;
-    while (seen_us < *own_us && !atomic_compare_exchange_weak(shared_us, &seen_us, *own_us))
-        continue;
-    *own_us = time_max(*own_us, seen_us);
-}
-
-/* Gives the board and the trial what the other knows about the lease. */
-static void exchange_lease(struct survey_board *board, struct service_trial *trial) {
-    struct trial_times *times = trial->times;
-
-    /* This is read first, since a run tells its lease before it takes its flag down. */
-    times->is_lease_coming = false;
-    for (int i = 0; i < SURVEY_FAULTS_MAX; i++)
-        times->is_lease_coming |= board->may_show_lease[i];
-
-    exchange_longest(&board->lease_us, &times->lease_us);
-    exchange_longest(&board->handover_us, &times->handover_us);
-    if (times->is_lock_kept)
-        board->is_lock_kept = true;
-    times->is_lock_kept = board->is_lock_kept;
-
-    board->may_show_lease[survey_fault_index(trial->fault)] =
-        trial_shows_lease(trial->fault) && trial->stage <= TRIAL_FAULT;
-}
-
-static void add_to_script(struct survey_observer *self, const struct run *run,
-                          const char *statements) {
-    const struct session *session = run_session(run);
-    const int64_t after_us = session->now_us - session->player.done_us;
-    survey_script_add(statements, after_us - after_us % US_PER_MS, &self->script);
-}
-
-static void play_statements(struct survey_observer *self, struct run *run, const char *statements) {
-    struct text lines = text_local(2 * SURVEY_STATEMENTS_BYTES);
-    trial_add_met_expectation(&self->row->trial, &lines);
-    text_add(&lines, statements);
-    add_to_script(self, run, lines.data);
-
-    survey_script_of_statements(statements, &self->scenario);
-    run_switch_scenario(run, &self->scenario);
-}
-
-/* Hands what the trial has missed to the judges of the run. */
-static void end_trial(struct survey_observer *self, struct run *run) {
-    const struct service_trial *trial = &self->row->trial;
-    struct text kept = text_local(SURVEY_STATEMENTS_BYTES),
-                played = text_local(SURVEY_STATEMENTS_BYTES);
-    trial_add_missed_expectation(trial, "old-leader", &kept);
-    trial_add_missed_expectation(trial, node_name(trial->failover.old_holder), &played);
-    add_to_script(self, run, kept.length > 0 ? kept.data : "end");
-
-    if (played.length > 0) {
-        struct statement expectation;
-        struct statement_error error;
-        ENSURE(statement_parse(played.data, played.length, NODES_MAX, &expectation, &error));
-        run_expect(run, &expectation);
-    }
-
-    if (trial->is_store_lost)
-        give_up(run, text_temp("the store did not serve again within %s",
-                               short_seconds(trial_stage_us(trial, TRIAL_RECOVERY)).data));
-    else
-        run_last_until(run, 0);
-}
-
-static void advance_trial(struct survey_observer *self, struct run *run) {
-    const struct session *session = run_session(run);
-    struct service_trial *trial = &self->row->trial;
-    if (trial->stage == TRIAL_OVER || session->player.index < session->player.count)
+/* A phase becomes an expectation in the trace, so that `explain` reaches the same verdict. */
+static void report_phase(const struct survey_row *row, enum survey_phase which, struct run *run) {
+    const struct phase_evidence *phase = &row->phase[which];
+    if ((phase->result != PHASE_PASSED && phase->result != PHASE_FAILED) ||
+        phase->gap == GAP_SAFETY)
         return;
 
-    const char *statements = trial_next(trial, &session->monitor, session->now_us);
-    if (statements[0] != '\0')
-        play_statements(self, run, statements);
-    if (trial->stage == TRIAL_OVER)
-        end_trial(self, run);
+    struct text evidence = text_local(EVENT_TEXT_BYTES);
+    evidence_describe_labelled(row, which, &evidence);
+    run_add_expectation(run, evidence.data, phase->result == PHASE_PASSED);
 }
 
-static bool cannot_go_on(const struct service_trial *trial, const struct monitor *monitor) {
-    if (monitor->gave_up[0] != '\0' || monitor->verdict.commands_failed > 0)
-        return true;
+static void end_row(struct survey_observer *self, struct run *run) {
+    const enum survey_phase missed = survey_row_missed_phase(self->row);
+    self->has_ended = true;
+    if (missed == SURVEY_PHASES || run_session(run)->monitor.verdict.exit != EXIT_HOLDS) {
+        run_last_until(run, 0);
+        return;
+    }
 
-    return monitor->verdict.exit != EXIT_HOLDS && (monitor->has_error || trial->is_store_lost);
+    struct text reason = text_local(NOTE_BYTES);
+    evidence_describe(self->row, missed, &reason);
+    give_up(self, run, reason.data);
 }
 
-static int64_t steer_service(void *context, struct run *run) {
-    struct survey_observer *self = context;
-    struct service_trial *trial = &self->row->trial;
+static void advance(struct survey_observer *self, struct run *run) {
     const struct session *session = run_session(run);
+    const struct survey_action action =
+        survey_row_next(self->row, &session->monitor, session->now_us);
 
-    exchange_lease(self->board, trial);
-    advance_trial(self, run);
-    run_wait_for(run, trial->waits_for, trial->began_us[trial->stage], trial->limit_us);
-
-    /* It has gone on for longer than it would have alone, and a second try knows better. */
-    self->job->starts_over =
-        trial->is_overlong && !self->job->is_replay && !self->row->plan.only_learns;
-    if (self->job->starts_over || cannot_go_on(trial, &session->monitor))
-        run_end(run);
-
-    return session->now_us + TRIAL_LOOK_US;
+    switch (action.kind) {
+    case SURVEY_WAIT:
+        run_wait_for(run, action.waits_for, action.since_us, action.deadline_us);
+        break;
+    case SURVEY_RUN:
+        survey_statements_parse(action.statements, &self->scenario);
+        run_switch_scenario(run, &self->scenario);
+        break;
+    case SURVEY_COMPARE: {
+        const struct command compare = health_compare_command();
+        run_submit(run, &compare);
+        break;
+    }
+    case SURVEY_REPORT:
+        report_phase(self->row, action.phase, run);
+        break;
+    case SURVEY_END:
+        end_row(self, run);
+        break;
+    }
 }
 
-/* ---- both ---- */
+static int64_t steer(void *context, struct run *run) {
+    struct survey_observer *self = context;
+    const struct session *session = run_session(run);
+    const struct monitor *monitor = &session->monitor;
+    const bool is_idle = session->player.index == session->player.count &&
+                         session->pending_next == session->pending_count;
+
+    if (!state_is_ready(&monitor->state))
+        return TIME_NEVER;
+
+    /* A violation can displace the note of give_up(), so any verdict ends the wait for that. */
+    const bool has_verdict = monitor->verdict.exit != EXIT_HOLDS;
+    if (monitor->has_error && has_verdict)
+        run_end(run);
+    else if (monitor->gave_up[0] != '\0' || monitor->verdict.commands_failed > 0 ||
+             (self->has_ended && has_verdict))
+        run_last_until(run, 0);
+    else if (is_idle && !self->has_ended)
+        advance(self, run);
+
+    return session->now_us + STEADY_POLL_US;
+}
 
 static void on_event(void *context, struct run *run, const struct event *event) {
     struct survey_observer *self = context;
     survey_row_event(self->row, &run_session(run)->monitor, event);
     if (event->kind == EVENT_READY && !survey_row_is_of_service(self->row))
         choose_link(self, run);
-}
-
-static void play_system(struct survey_observer *self) {
-    const struct run_observer observer = { self, .after = on_event, .steer = steer_system };
-    struct run_spec spec = self->job->spec;
-    spec.scenario = &self->scenario;
-    spec.settles = true;
-    spec.skips_member_check = true;
-
-    survey_script_of_row(self->row, &self->scenario);
-    run_play(&spec, &observer, &self->job->result);
-}
-
-static void play_service(struct survey_observer *self) {
-    const struct run_observer observer = { self, .after = on_event, .steer = steer_service };
-    struct run_spec spec = self->job->spec;
-    spec.for_us = TIME_NEVER;
-
-    self->script = text_in(self->row->script, sizeof self->row->script);
-    run_play(&spec, &observer, &self->job->result);
-
-    exchange_lease(self->board, &self->row->trial);
-    self->board->may_show_lease[survey_fault_index(self->row->plan.fault)] = false;
 }
 
 void survey_run_play(struct campaign_run *run, struct survey_board *board) {
@@ -242,10 +153,11 @@ void survey_run_play(struct campaign_run *run, struct survey_board *board) {
     self->board = board;
     survey_row_begin(self->row, self->row->plan);
 
-    if (survey_row_is_of_service(self->row))
-        play_service(self);
-    else
-        play_system(self);
+    const struct run_observer observer = { self, .after = on_event, .steer = steer };
+    struct run_spec spec = run->spec;
+    spec.for_us = TIME_NEVER;
+    spec.skips_member_check = true; /* the recovery phase includes it */
+    run_play(&spec, &observer, &run->result);
 
     free(self);
 }

@@ -2,9 +2,7 @@
 #pragma once
 
 #include <stdatomic.h>
-#include <stdint.h>
 
-#include "bench/survey/survey_faults.h"
 #include "campaign/campaign.h"
 
 /* What the runs of a survey tell each other and their parent while they go on.  It lies in shared
@@ -14,11 +12,6 @@ struct survey_board {
      * more row, with another leader.  It writes them in this order. */
     atomic_bool has_started, can_move_leader;
     atomic_int link_count;
-
-    /* See struct trial_times. */
-    _Atomic int64_t lease_us, handover_us;
-    atomic_bool is_lock_kept;
-    atomic_bool may_show_lease[SURVEY_FAULTS_MAX]; /* a run of that fault is about to */
 };
 
 /* run->own is a struct survey_row with its plan. */

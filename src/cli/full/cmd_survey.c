@@ -20,9 +20,7 @@ _Static_assert((int)SURVEY_FAULTS_MAX <= (int)OPTION_WORDS_MAX, "--only names ea
 
 static const struct option_row survey_options[] = {
     { "fault-time", "DUR",
-      "how long each fault lasts (default: " TEXT_OF(
-          SURVEY_MARGIN_S) "s longer than "
-                           "--set failover; for a service, until its lock has had time to move)",
+      "hold each fault for at least this long; a service's no-fault row waits so long",
       TAKES_DURATION, .min = 1, .is_setting = true },
     { "only", "FAULT", "measure only these faults, such as kill,partition,pause", TAKES_WORDS,
       .word = survey_fault_name },
@@ -37,7 +35,7 @@ static const struct option_row survey_options[] = {
     KEEP_RUNS_OPTION,
     FORCE_OPTION,
     { "quiet", "", "show no progress", .letter = 'q' },
-    { "verbose", "", "also tell what each fault did", .letter = 'v', .needs = NEEDS(TEXT) },
+    { "verbose", "", "also print the evidence of each phase", .letter = 'v', .needs = NEEDS(TEXT) },
     { 0 },
 };
 
@@ -109,8 +107,6 @@ static int survey_main(const struct options *options) {
         .needs_all = options_has(options, "only"),
         .links_max = (int)options_number(options, "links", LINKS_MAX),
         .fault_us = options_us(options, "fault-time", 0),
-        .failover_us = system_setup(given)->failover_us,
-        .patience_us = given->programs.patience_us,
         .has_movable_clocks = system_setup(given)->movable_clocks,
         .limits = options_limits(options),
         .output = options_reporter(options),

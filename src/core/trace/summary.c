@@ -241,10 +241,15 @@ static bool goes_on(const struct summary *self, enum summary_number number) {
     return number < SUMMARY_TIMES && self->goes_on[number];
 }
 
+static bool is_bound(const struct summary *self, enum summary_number number) {
+    return number == SUMMARY_DOWNTIME && self->is_lower_bound && !goes_on(self, number);
+}
+
 struct short_text summary_cell(const struct summary *self, enum summary_number number) {
     const int64_t value = summary_value(self, number);
-    if (is_marked(self, number) || goes_on(self, number))
-        return short_format("%s%s%s", summary_time(value).data,
+    if (is_marked(self, number) || goes_on(self, number) || is_bound(self, number))
+        return short_format("%s%s%s%s", is_bound(self, number) ? SUMMARY_MORE_THAN : "",
+                            summary_time(value).data,
                             is_marked(self, number) ? SUMMARY_BUSY_MARK : "",
                             goes_on(self, number) ? SUMMARY_GOES_ON_MARK : "");
     if (value != SUMMARY_UNMEASURED) {
@@ -268,8 +273,8 @@ void summary_describe_number(const struct summary *self, enum summary_number num
     if (value > 0 && number == SUMMARY_LOST_WRITES)
         text_addf(out, "%s lost write%s", summary_cell(self, number).data, plural((uint64_t)value));
     else if (value > 0 || (value == 0 && is_failover) || goes_on(self, number))
-        text_addf(out, "%s %s%s", name, summary_time(value).data,
-                  is_marked(self, number) ? SUMMARY_BUSY_MARK : "");
+        text_addf(out, "%s %s%s%s", name, is_bound(self, number) ? SUMMARY_MORE_THAN : "",
+                  summary_time(value).data, is_marked(self, number) ? SUMMARY_BUSY_MARK : "");
     else if (number == SUMMARY_SPLIT_BRAIN && self->is_split_timeless)
         text_addf(out, "%s 0 s (%s)", name,
                   set_is_empty(self->split_nodes) ? "two claimed to lead" : "for an instant");

@@ -423,6 +423,15 @@ bool session_expect(struct session *self, const struct statement *statement, str
     return true;
 }
 
+void session_add_expectation(struct session *self, const char *text, bool is_met) {
+    REQUIRE(self->pending_next == self->pending_count);
+    self->pending_next = self->pending_count = 0;
+
+    struct player_action result = { .met = is_met };
+    text_copy(result.text, sizeof result.text, text);
+    report_expectation(self, &result);
+}
+
 /* ---- open, next, close ------------------------------------------------------------------ */
 
 enum err session_open(struct session *self, const struct session_options *options) {

@@ -37,16 +37,16 @@ class Case:
 
 
 RUN = 'run --engine sim --seed 1 --jobs 1'
-SURVEY = 'survey -n 2 --only kill --set failover=1s,fault-time'
+SURVEY = 'survey -n 2 --only kill-all --set failover=1s,fault-time'
 TEST = 'test -n 3 --jobs 1 --only scenarios,random'
 CASES = [
     Case(f'{RUN} ../easy.ring --trace ../easy.jsonl', 0, 'easy', '../easy.jsonl'),
     Case(f'{RUN} ../split.ring', 1, 'split', 'ringleader-failure-1/split.jsonl'),
     Case(f'{RUN} ../easy.ring ../endless.ring --trace ../%.jsonl', 130, 'easy',
          '../easy.jsonl', cue=('endless.jsonl', b'')),
-    Case(f'{SURVEY}=1s --trace ../%.jsonl -- NOTEBOOK no-sync', 0, 'kill', '../kill.jsonl'),
-    Case(f'{SURVEY}=1s -- NOTEBOOK no-sync forgetful', 1, 'kill', 'ringleader-failure-1/kill.jsonl'),
-    Case(f'{SURVEY}=10m --trace ../%.jsonl -- NOTEBOOK no-sync', 130, 'kill', '../kill.jsonl',
+    Case(f'{SURVEY}=1s --trace ../%.jsonl -- NOTEBOOK no-sync', 0, 'kill-all', '../kill-all.jsonl'),
+    Case(f'{SURVEY}=1s -- NOTEBOOK no-sync forgetful', 1, 'kill-all', 'ringleader-failure-1/kill-all.jsonl'),
+    Case(f'{SURVEY}=10m --trace ../%.jsonl -- NOTEBOOK no-sync', 130, 'kill-all', '../kill-all.jsonl',
          cue=('tmp/**/*.jsonl', b'"kill '), has_numbers='json tap'),
     Case(f'{TEST} --seeds 1..20', 0, 'leader-dies', has_numbers='json junit tap'),
     Case('test --only scenarios --break vote-timeout', 1, 'leader-dies',

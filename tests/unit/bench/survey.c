@@ -4,7 +4,6 @@
 #include <stdlib.h>
 
 #include "bench/survey/survey_faults.h"
-#include "bench/survey/survey_script.h"
 #include "runtime/session/trace_source.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
@@ -14,9 +13,7 @@
 #include "unit/test.h"
 
 /* How record() changes the run. */
-enum change { AS_IT_WAS = 0, NO_WRITES_OF_B = 1, NO_IMPACT = 2, BUSY = 4, NO_VIOLATION = 8 };
-
-static int64_t settled_us; /* when record() first found the cluster settled */
+enum change { AS_IT_WAS = 0, NO_WRITES_OF_B = 1, BUSY = 2, NO_VIOLATION = 4 };
 
 static void follow(const struct event *event, unsigned changes) {
     const bool is_of_b = system_event_kind(event) == SYSTEM_EVENT_ACKNOWLEDGED && event->node == 1;
@@ -25,17 +22,6 @@ static void follow(const struct event *event, unsigned changes) {
         return;
 
     monitor_replay(&monitor, event);
-    survey_row_event(&row, &monitor, event);
-    if (row.repair_us != TIME_NEVER && survey_row_has_settled(&row, &monitor, event->t_us))
-        settled_us = time_min(settled_us, event->t_us);
-
-    if (event->kind == EVENT_DROP && (changes & NO_IMPACT) == 0) {
-        struct event impact;
-        system_event_make(&impact, event->t_us, SYSTEM_EVENT_IMPACT, 0);
-        system_event(&impact)->impact = IMPACT_PACKETS_DROPPED;
-        system_event(&impact)->impact_count = 10;
-        survey_row_event(&row, &monitor, &impact);
-    }
 }
 
 /* Begins a survey whose first row is a recorded partition of Redis, up to until_us.  The partition
@@ -52,7 +38,7 @@ static struct entry *record(int64_t until_us, unsigned changes) {
     monitor_init(&monitor, &source.header, NULL);
     survey_row_begin(
         &row, (struct survey_plan){ .fault = survey_fault_find("partition", &source.header) });
-    settled_us = TIME_NEVER;
+    row.fault_us = 5600 * US_PER_MS;
 
     struct event event, busy = { .kind = EVENT_BUSY, .node = NODE_NONE };
     while (trace_source_next(&source, &event, &err, &info) == ENGINE_EVENT &&
@@ -92,40 +78,19 @@ TEST(a_busy_machine_is_one_line_and_excuses_no_lost_write) {
     assert_null(strstr(strstr(text, "busy") + 1, "busy"));
 }
 
-TEST(verbose_tells_what_the_fault_did) {
-    EXPECT_TEXT(record(TIME_NEVER, AS_IT_WAS)->details,
-                "The leader is partitioned from all other nodes.\n80 packets dropped\n"
-                "The old leader A was back as a follower 10.8 s after the repair.\n[...]");
-    EXPECT_TEXT(told(RESULTS_TEXT, FOR_VERBOSE), "[...]\n- partition: The leader is [...]");
-}
-
 TEST(writes_that_were_not_read_back_are_not_called_safe) {
     record(20 * US_PER_S, NO_VIOLATION);
     EXPECT_TEXT(told(RESULTS_TEXT, FOR_TERMINAL),
                 "[...]OPEN  survey: with a partition, [...]read[...]");
 }
 
-TEST(json_has_the_summary_and_the_proof) {
+TEST(json_has_the_summary) {
     record(TIME_NEVER, AS_IT_WAS);
     EXPECT_TEXT(told(RESULTS_JSON, FOR_TERMINAL),
                 "[...]\"runs\":[{\"name\":\"partition\",[...]"
                 "\"summary\":{\"failover_us\":2497436,\"downtime_us\":3300381,"
                 "\"split_brain_us\":16308786,\"lost_writes\":197,\"repeated_writes\":0,"
-                "\"machine_busy\":false},[...]"
-                "\"impact\":{\"packets-dropped\":80},"
-                "\"old_leader\":{\"node\":\"A\",\"fate\":\"back\"}[...]");
-}
-
-TEST(a_fault_that_touched_nothing_does_not_count_as_passed) {
-    assert_false(record(TIME_NEVER, NO_IMPACT)->is_skipped); /* harm counts in any case */
-
-    record(TIME_NEVER, NO_IMPACT | NO_VIOLATION);
-    EXPECT_TEXT(told(RESULTS_TEXT, FOR_TERMINAL),
-                "[...]SKIP\n- partition: 0 packets dropped, so the fault touched nothing.\n"
-                "OPEN  survey: nothing was tested\n");
-
-    record(TIME_NEVER, NO_IMPACT | NO_VIOLATION);
-    EXPECT_TEXT(told(RESULTS_JUNIT, FOR_TERMINAL), "[...]errors=\"1\" skipped=\"1\"[...]");
+                "\"machine_busy\":false},[...]");
 }
 
 TEST(two_claims_without_two_writers_get_a_remark) {
@@ -193,32 +158,4 @@ TEST(repeated_runs_give_the_median_and_the_worst_and_one_failure_fails_them) {
     EXPECT_TEXT(told(RESULTS_TEXT, FOR_TERMINAL),
                 "[...] 9.0 s [...] 0  FAIL\n    worst of 3 [...] 1.0 s+ [...] 4\n[...]"
                 "- kill: 1 of 3 runs failed.\nFAIL[...]");
-}
-
-TEST(a_row_does_not_end_while_the_old_master_still_writes_after_the_healing) {
-    record(TIME_NEVER, AS_IT_WAS);
-    assert_true(settled_us == TIME_NEVER);
-
-    /* It was demoted at 25.4 s. */
-    assert_false(survey_row_has_settled(&row, &monitor, 35 * US_PER_S));
-    assert_true(survey_row_has_settled(&row, &monitor, 36 * US_PER_S));
-
-    /* A client that is not served, or was not a moment ago, is harm that goes on. */
-    struct client_writes *client = &system_state(&monitor.state)->writes.client[0];
-    *client = (struct client_writes){ .last_us = 5 * US_PER_S };
-    assert_false(survey_row_has_settled(&row, &monitor, 36 * US_PER_S));
-    *client = (struct client_writes){ .last_us = 36 * US_PER_S, .unbroken_us = 30 * US_PER_S };
-    assert_false(survey_row_has_settled(&row, &monitor, 36 * US_PER_S));
-}
-
-/* No other test can afford a whole survey. */
-TEST(each_fault_has_a_scenario) {
-    static struct scenario scenario;
-    const struct fault_form *fault;
-
-    for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
-        survey_row_begin(&row, (struct survey_plan){ .fault = fault });
-        survey_script_of_row(&row, &scenario);
-        assert_true(scenario.count > 0);
-    }
 }

@@ -79,17 +79,11 @@ TEST(parts_are_repeated_and_counted_but_extras_are_not) {
     assert_int_equal(campaign.played, 4);
 }
 
-static void start_over(const struct campaign *self, struct campaign_run *run) {
-    pass(self, run);
-    run->starts_over = run->place.position == 1;
-}
-
-TEST(a_run_starts_over_only_once_and_its_own_bytes_come_back_in_every_mode) {
+TEST(the_private_data_of_a_run_comes_back_in_every_mode) {
     for (enum campaign_mode mode = 0; mode < CAMPAIGN_MODES; mode++) {
         struct campaign campaign = campaign_of(2);
         campaign.mode = mode;
-        campaign.play = start_over;
-        assert_string_equal(play(&campaign, no_limits), "0. 1.. ");
+        assert_string_equal(play(&campaign, no_limits), "0. 1. ");
     }
 }
 

@@ -13,19 +13,13 @@ enum survey_scope {
     FOR_REPLICAS, /* a service whose store has several nodes */
 };
 
-/* What decides how long a fault lasts, unless the user does. */
+/* The order of a row's steps; see bench/survey/survey_row.c. */
 enum survey_course {
-    COURSE_FIXED,          /* the system's failover time; without a repair it is watched so long */
-    COURSE_EACH_LINK,      /* likewise, with a row for each link of bench/survey/survey_links.h */
-    COURSE_ROLLING,        /* as long as the built-in scenario of its name */
-    COURSE_NO_FAULT,       /* after a long wait, until the copy that is restarted has stopped */
-    COURSE_HOLDER_DOWN,    /* until another copy has taken over, which one must */
-    COURSE_HOLDER_AWAY,    /* likewise, but the holder is alive and may keep its lock */
-    COURSE_STANDBY_AWAY,   /* for longer than a lease */
-    COURSE_OVER_LEASE,     /* likewise, and a lease can still run out after the repair */
-    COURSE_BRIEF,          /* it ends once it has struck; what follows is watched for a lease */
-    COURSE_STORE_FAILOVER, /* for longer than a lease, and until the store has a new leader */
-    COURSE_STORE_SPLIT,    /* until the store's other nodes have let another copy take over */
+    COURSE_LASTING,   /* the repair, if there is any, follows the failover */
+    COURSE_EACH_LINK, /* likewise, with a row for each link of bench/survey/survey_links.h */
+    COURSE_RESTART,   /* the repair follows as soon as the targets have stopped */
+    COURSE_NO_FAULT,  /* likewise, after a long baseline */
+    COURSE_ROLLING,   /* likewise for each node in turn, with a recovery after each */
 };
 
 /* How the survey plays a fault. */
@@ -36,6 +30,8 @@ struct fault_survey {
     enum survey_course course;
     const char *target; /* NULL: the leader */
     const char *step;   /* of a clock */
+    bool is_total;      /* nothing can ride it out, so its row has no failover phase */
+    bool moves_leader;  /* the same leader must not go on serving */
 };
 
 extern const struct fault_form sandbox_faults[];

@@ -228,8 +228,48 @@ static bool has_job_begun(const struct condition_query *query, struct condition_
 
 static const struct condition_judge job_judge = { .holds = has_job_begun };
 
+/* ---- the evidence of a survey ---- */
+
+static struct node_set unhealthy_nodes(const struct condition_query *query,
+                                       const struct condition_watch *watch) {
+    return system_condition_is(query->condition, SYSTEM_CONDITION_STEADY)
+               ? steady_unhealthy(query->state, watch->begun_us, query->now_us)
+               : SET_EMPTY;
+}
+
+static int64_t look_for_streak(const struct condition_query *query, struct condition_watch *watch) {
+    struct streak *streak = &system_watch(watch)->streak;
+    const int64_t now_us = query->now_us;
+    if (watch->begun_us == TIME_NEVER || !set_is_empty(unhealthy_nodes(query, watch)))
+        *streak = streak_begin(now_us);
+
+    watch->begun_us = time_min(watch->begun_us, now_us);
+    watch->again_us = now_us + STEADY_POLL_US;
+    streak_update(streak, query->state, now_us);
+
+    const int64_t until_us =
+        time_plus(streak->first_us, steady_window_us(query->state, WORK_OVERLAP_US));
+    return streak_reaches(streak, query->state, until_us, now_us) ? now_us : TIME_NEVER;
+}
+
+static void explain_streak(const struct condition_query *query, const struct condition_watch *watch,
+                           struct text *out) {
+    const struct node_set unhealthy = unhealthy_nodes(query, watch);
+    text_add(out, "; ");
+    if (!set_is_empty(unhealthy))
+        steady_describe_unhealthy(query->state, unhealthy, query->now_us, out);
+    else if (system_watch(watch)->streak.first_us == TIME_NEVER)
+        text_add(out, steady_unserved_text(query->state));
+    else
+        text_add(out, "it has not held for long enough");
+}
+
+static const struct condition_judge streak_judge = { .look = look_for_streak,
+                                                     .explain = explain_streak };
+
 /* ---- the table ---- */
 
+#define STREAKS_HAVE_NO_FOR "it must hold for a few seconds in any case, and has no `for`"
 #define NO_FENCING "only a real system whose file has `# fencing: yes` can fence a node"
 #define NO_APP "only a real system with --app has an application"
 #define NO_JOBS "only a service with a group `job` or with --every has jobs"
@@ -355,6 +395,24 @@ const struct condition_info system_conditions[] = {
         .judge = &job_judge,
         .no_for = "a job begins at one moment, so it has no `for`",
         .refusal = NO_JOBS,
+    },
+    [SYSTEM_CONDITION_SERVED] = {
+        .words = "served",
+        .syntax = "served",
+        .help = "for a few seconds in a row, clients are served, or a reachable node works or leads",
+        .shape = ARGUMENTS_NOTHING,
+        .traits = NEEDS_LEADER,
+        .judge = &streak_judge,
+        .no_for = STREAKS_HAVE_NO_FOR,
+    },
+    [SYSTEM_CONDITION_STEADY] = {
+        .words = "steady",
+        .syntax = "steady",
+        .help = "likewise, while all nodes run and have their roles; `ready` compares their data",
+        .shape = ARGUMENTS_NOTHING,
+        .traits = NEEDS_LEADER,
+        .judge = &streak_judge,
+        .no_for = STREAKS_HAVE_NO_FOR,
     },
 };
 

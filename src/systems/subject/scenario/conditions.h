@@ -21,6 +21,8 @@ enum system_condition_kind {
     SYSTEM_CONDITION_FRESH,
     SYSTEM_CONDITION_APP_SETTLED,
     SYSTEM_CONDITION_JOB,
+    SYSTEM_CONDITION_SERVED,
+    SYSTEM_CONDITION_STEADY,
     SYSTEM_CONDITION_COUNT
 };
 extern const struct condition_info system_conditions[SYSTEM_CONDITION_COUNT + 1];

@@ -7,6 +7,7 @@
 #include "core/base/node.h"
 #include "core/scenario/condition.h"
 #include "core/trace/subject.h"
+#include "systems/subject/scenario/steady.h"
 #include "systems/subject/trace/writes.h"
 
 /* What `writes` asks of the clients.  The times are those of writes, whose events come later. */
@@ -24,6 +25,7 @@ struct system_watch {
     struct write_demand demand;      /* of `writes` and `no writes` */
     uint32_t fence_count[NODES_MAX]; /* so many fencings of each node do not count */
     struct node_set fence_targets;   /* WHO of a condition about fencing, once it means any node */
+    struct streak streak;            /* of `served` and `steady` */
 };
 OWN_FITS(struct system_watch, struct condition_watch);
 #define system_watch(watch) OWN_DATA(struct system_watch, watch)

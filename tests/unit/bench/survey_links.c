@@ -1,9 +1,8 @@
-/* Which links a survey cuts, and what it says of the old leader, in clusters made of roles. */
+/* Which links a survey cuts, in clusters made of roles. */
 #include <stdio.h>
 #include <string.h>
 
 #include "bench/survey/survey_links.h"
-#include "bench/survey/survey_proof.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -21,7 +20,6 @@
 #include "unit/test.h"
 
 static struct monitor monitor;
-static struct survey_proof proof;
 static int64_t now_us;
 
 static void put(enum event_kind kind, uint8_t node, const char *role) {
@@ -38,7 +36,6 @@ static void put(enum event_kind kind, uint8_t node, const char *role) {
     }
 
     monitor_event(&monitor, &event);
-    survey_proof_event(&proof, &monitor.state, &event);
 }
 
 /* The node reports this role, or with "down" and "up" it stops and starts. */
@@ -69,7 +66,6 @@ static void start_cluster(const char *roles) {
     header.elect.timers =
         timers_derive(nodes, QUORUM_NONE, &(struct timers){ .vote_timeout_us = 3 * US_PER_S });
     now_us = 0;
-    proof = (struct survey_proof){ .old = NODE_NONE };
     monitor_init(&monitor, &header, NULL);
     for (uint8_t node = 0; node < nodes; node++) {
         become(node, "up");
@@ -105,32 +101,4 @@ TEST(each_link_that_differs_is_cut_once) {
                     "leader follower witness witness            => AB AC BC\n"
                     "leader follower follower store             => AB AC BC AD BD CD\n"
                     "follower follower                          => none\n");
-}
-
-/* A leads at first.  Each step, such as "A down", comes a second after the last, and the repair at
- * 2 s. */
-static void fate_after(const char *steps, struct text *out) {
-    char name, role[EVENT_WORD_BYTES];
-    start_cluster("leader follower follower");
-    survey_proof_begin(&proof, &monitor.state, 0);
-    for (int length; sscanf(steps, " %c %23[a-z]%n", &name, role, &length) == 2;) {
-        now_us += US_PER_S;
-        become((uint8_t)(name - 'A'), role);
-        steps += length + (steps[length] == ',');
-    }
-
-    survey_proof_describe_fate(&proof, "leader", "the repair", 2 * US_PER_S, out);
-}
-
-TEST(a_row_says_whether_the_old_leader_came_back_and_as_what) {
-    STORY(fate_after,
-          "B candidate => The leader A kept its role.\n"
-          "A down, B leader => The old leader A was down at the end.\n"
-          "A down, A up, A leader => The old leader A had that role again 1.0 s after the repair.\n"
-          "A down, B leader, A up, A starting => "
-          "The old leader A had not rejoined at the end (its role: `starting`).\n"
-          "A down, B leader, A up, A syncing, A follower => "
-          "The old leader A was back as a follower 3.0 s after the repair.\n"
-          "B leader => The old leader A ended with that role, beside a rival.\n"
-          "B leader, C follower, B candidate => The leader A kept its role.\n");
 }

@@ -1,0 +1,50 @@
+/* What a row notes about a service and its store, so that survey_advice.h can explain the result.
+ * Times are cluster time. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
+#include "systems/subject/trace/work.h"
+
+/* The changes of the first lock's holder before the fault. */
+struct lock_moves {
+    uint8_t holder;
+    uint32_t count;
+    int64_t last_us;
+    int64_t shortest_us, longest_us; /* between two of them */
+};
+
+struct service_log {
+    struct lock_moves moves;
+    bool has_fault;
+    enum command_kind fault_command; /* the first */
+
+    uint8_t store_leader;  /* before the fault */
+    int64_t store_away_us; /* the last time at which the store did not serve, or TIME_PAST */
+    bool has_store_moved;  /* another node of the store has become its leader */
+    bool is_store_wiped;   /* it has come back empty */
+
+    struct work_gap outage;             /* the longest while the store served */
+    uint32_t exits;                     /* of all copies, since the store served after the repair */
+    char last_output[EVENT_TEXT_BYTES]; /* of the last of these; untrusted */
+
+    /* As of the last step, or else of the end of the row. */
+    int64_t closed_us; /* 0 until then */
+    struct work work;
+    bool has_split_brain, is_still_split;
+};
+
+void service_log_begin(struct service_log *self);
+/* Call this as time passes. */
+void service_log_time(struct service_log *self, const struct state *state, int64_t now_us);
+/* Takes the first command of the fault, and then each event. */
+void service_log_fault(struct service_log *self, const struct state *state,
+                       const struct command *command);
+void service_log_event(struct service_log *self, const struct state *state,
+                       const struct event *event, bool is_repaired);
+/* Takes the final snapshot.  Further calls do nothing. */
+void service_log_close(struct service_log *self, const struct state *state, int64_t now_us);

@@ -1,0 +1,214 @@
+/* Derives service and health from writes, from lines of work, or from roles. */
+#include "systems/subject/scenario/steady.h"
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/state.h"
+#include "core/trace/voters.h"
+#include "systems/subject/trace/health.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work.h"
+#include "systems/subject/trace/writes.h"
+
+#define MIN_WINDOW_US (3 * US_PER_S)
+#define OVERLAP_MARGIN_US (2 * US_PER_S)
+#define MAX_GAP_US (WRITES_LAG_US + WRITES_GAP_US) /* writes are reported in batches */
+#define JOB_START_SKEW_US (5 * US_PER_S) /* two copies begin the same job within this time */
+
+/* ---- service ---- */
+
+struct node_set steady_reachable(const struct state *state) {
+    const struct node_set voters =
+        system_state(state)->is_store ? system_state(state)->nodes : state_voters(state);
+    const struct node_set awake = state_awake(state);
+    struct node_set found = SET_EMPTY;
+    int most = 0;
+
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        const int votes = set_count(set_and(state_component(state, node), voters));
+        if (!set_has(awake, node) || votes < most)
+            continue;
+
+        found = set_with(votes > most ? SET_EMPTY : found, node);
+        most = votes;
+    }
+
+    return found;
+}
+
+/* Returns the client on the majority side that was served last; all zero if none was. */
+static struct client_writes latest_inside_client(const struct state *state) {
+    const struct client_writes *client = system_state(state)->writes.client;
+    const struct node_set reachable = steady_reachable(state);
+    struct client_writes latest = { 0 };
+
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (set_has(reachable, node) && client[node].last_us > latest.last_us)
+            latest = client[node];
+    }
+
+    return latest;
+}
+
+static int64_t longest_idle_us(const struct work *work) {
+    int64_t most_us = 0;
+    for (uint8_t lock = 0; lock < work->lock_count; lock++)
+        most_us = time_max(most_us, work_idle_us(work, lock));
+    return most_us;
+}
+
+/* Returns the latest time at or after which these nodes have worked under every lock. */
+static int64_t last_work_us(const struct work *work, struct node_set nodes, int64_t now_us) {
+    int64_t all_us = work->lock_count > 0 ? now_us : TIME_PAST;
+
+    for (const struct work_lock *lock = work->lock; lock < work->lock + work->lock_count; lock++) {
+        int64_t last_us = set_is_empty(set_and(lock->open, nodes)) ? TIME_PAST : now_us;
+        for (uint8_t node = 0; node < NODES_MAX; node++) {
+            const struct work_stretch *interval = &lock->stretch[node];
+            if (set_has(nodes, node))
+                last_us = time_max(last_us, time_max(interval->first_us, interval->last_us));
+        }
+
+        all_us = time_min(all_us, last_us);
+    }
+
+    return all_us;
+}
+
+struct streak streak_begin(int64_t from_us) {
+    return (struct streak){ .from_us = from_us, .first_us = TIME_NEVER, .last_us = from_us };
+}
+
+static void extend_streak(struct streak *self, int64_t success_us, int64_t max_gap_us) {
+    if (success_us <= self->last_us)
+        return;
+
+    if (self->first_us == TIME_NEVER || success_us - self->last_us > self->max_gap_us)
+        self->first_us = success_us;
+    self->last_us = success_us;
+    self->max_gap_us = max_gap_us;
+}
+
+void streak_update(struct streak *self, const struct state *state, int64_t now_us) {
+    const struct system_state *own = system_state(state);
+
+    if (state_store_is_away(state)) {
+        *self = streak_begin(now_us); /* no lock protects such work */
+    } else if (state_goes_by_work(state)) {
+        extend_streak(self, last_work_us(&own->work, steady_reachable(state), now_us),
+                      time_max(longest_idle_us(&own->work), MAX_GAP_US));
+    } else if (own->has_clients) {
+        /* A slow client may take as long for its next write as for the last. */
+        const struct client_writes client = own->writes.has_outside
+                                                ? own->writes.client[CLIENT_OUTSIDE]
+                                                : latest_inside_client(state);
+        if (client.last_asked_us >= self->from_us)
+            extend_streak(self, client.last_us, MAX_GAP_US + client.last_us - client.last_asked_us);
+    } else if (!set_is_empty(set_and(state_leaders(state, now_us), steady_reachable(state)))) {
+        extend_streak(self, now_us, WRITES_GAP_US);
+    }
+
+    if (now_us > self->last_us + self->max_gap_us + WORK_LAG_US)
+        self->first_us = TIME_NEVER;
+}
+
+bool streak_reaches(const struct streak *self, const struct state *state, int64_t until_us,
+                    int64_t now_us) {
+    /* A job stands for its whole period, even if it begins a little early. */
+    const int64_t slack_us = system_state(state)->work.every_us / 2;
+    return self->first_us != TIME_NEVER && now_us >= until_us &&
+           self->last_us + slack_us >= until_us;
+}
+
+int64_t steady_whole_periods_us(const struct state *state, int64_t us) {
+    const int64_t period_us = time_max(system_state(state)->work.every_us, 1);
+    return (us + period_us - 1) / period_us * period_us;
+}
+
+int64_t steady_window_us(const struct state *state, int64_t overlap_us) {
+    const struct work *work = &system_state(state)->work;
+    int64_t lines_us = 2 * longest_idle_us(work);
+    if (work_is_scheduled(work))
+        lines_us = time_min(longest_idle_us(work), JOB_START_SKEW_US);
+    else if (work_has_breaks(work, 0))
+        lines_us = longest_idle_us(work) / 2; /* until the next job */
+
+    return steady_whole_periods_us(
+        state, time_max(MIN_WINDOW_US, overlap_us + lines_us + OVERLAP_MARGIN_US));
+}
+
+const char *steady_unserved_text(const struct state *state) {
+    const struct system_state *own = system_state(state);
+    if (state_store_is_away(state))
+        return "the store did not serve";
+    if (state_goes_by_work(state))
+        return own->is_store ? "no reachable copy kept working" : "no reachable node kept working";
+    if (!own->has_clients)
+        return "no reachable node led";
+    return own->writes.has_outside ? "the outside client was not served" : "no client was served";
+}
+
+/* ---- health ---- */
+
+/* Returns what is wrong with a node that is known only by its output, or NULL. */
+static const char *worker_problem(const struct state *state, uint8_t node, int64_t now_us) {
+    const struct work *work = &system_state(state)->work;
+    const char *role = state->node[node].role_name;
+
+    if (!set_has(state_awake(state), node))
+        return "does not run";
+    if (role[0] == '\0' || text_equal(role, ROLE_NAME_STARTING))
+        return "is still starting";
+    if (set_has(work_split_at(work, now_us), node))
+        return "is not the only one that works";
+    return work->copy[node].unanswered_us != TIME_NEVER ? "waits for an answer from the store"
+                                                        : NULL;
+}
+
+/* Returns the copies that are being restarted after an exit.  Some services exit whenever the lock
+ * is taken, so that counts only if another standby has kept running since from_us. */
+static struct node_set crashing_copies(const struct state *state, int64_t from_us, int64_t now_us) {
+    const struct work *work = &system_state(state)->work;
+    const struct node_set standbys = set_minus(state_copies(state), work_all_workers(work, now_us));
+    struct node_set restarting = SET_EMPTY;
+    bool has_stable_standby = false;
+
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (text_equal(state->node[node].role_name, ROLE_NAME_RESTARTING))
+            restarting = set_with(restarting, node);
+        else if (set_has(standbys, node) && node != work_last_worker(work))
+            has_stable_standby |= work->copy[node].started_us <= from_us;
+    }
+
+    return has_stable_standby ? restarting : SET_EMPTY;
+}
+
+struct node_set steady_unhealthy(const struct state *state, int64_t from_us, int64_t now_us) {
+    if (!system_state(state)->has_roles_by_work)
+        return health_unready(state, set_all(state->elect.nodes), now_us);
+
+    struct node_set found = crashing_copies(state, from_us, now_us);
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (worker_problem(state, node, now_us) != NULL)
+            found = set_with(found, node);
+    }
+
+    return set_and(found, state_copies(state));
+}
+
+void steady_describe_unhealthy(const struct state *state, struct node_set nodes, int64_t now_us,
+                               struct text *out) {
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (!set_has(nodes, node))
+            continue;
+
+        text_add(out, node == set_first(nodes) ? "" : "; ");
+        if (system_state(state)->has_roles_by_work) {
+            const char *problem = worker_problem(state, node, now_us);
+            text_addf(out, "%s %s", node_name(node), problem != NULL ? problem : "keeps exiting");
+        } else {
+            health_describe(state, node, now_us, out);
+        }
+    }
+}

@@ -1,0 +1,154 @@
+"""`survey` from the command line to what it saves. unit/bench/survey_row.c covers the rules."""
+
+# slow: it waits for many small clusters.
+# workers: 3
+
+import json
+import re
+
+import pytest
+from lib import FAIL, INCONCLUSIVE, NOTEBOOK, PASS, SECOND_US, USAGE, wait_for
+
+RELUCTANT = "tests/data/systems/reluctant.sh"
+SERVICE = "--store tests/data/systems/idle-store.sh --works job --overlap 0 --set idle=300ms"
+WORK = "while echo job; do sleep 0.1; done"
+FLOCK = f"""-- sh -c 'flock $IDLE_FILE sh -c "{WORK}"'"""  # a crash frees this lock
+MKDIR = f"-- sh -c 'until mkdir $IDLE_FILE.d 2> /dev/null; do sleep 1; done; {WORK}'"  # not this
+
+
+def rerun(cli, row, arguments):
+    """Runs the saved scenario of a row."""
+    return cli(f"run -q {row.trace.with_suffix('.ring')} {arguments}")
+
+
+def test_a_violation_fails_the_row_its_trace_and_its_scenario(cli):
+    row = cli.survey("kill-all", f"-n 2 -- {NOTEBOOK} forgetful")
+
+    assert row["exit"] == FAIL
+    assert row["told"]["advice"] == ["keep the file"]
+    assert "remedy: keep the file" in cli.explain(row.trace)
+    assert "remedy: keep the file" in rerun(cli, row, f"-- {NOTEBOOK} forgetful").stdout
+
+
+def test_a_missed_failover_fails_the_row_its_trace_and_its_scenario(cli):
+    row = cli.survey("hung-disk", f"--set patience=15s --report report.md -- {NOTEBOOK}")
+
+    assert row.phases()["failover"] == "failed"
+    assert row["summary"]["failover_us"] is None
+    assert row["summary"]["downtime_is_lower_bound"]
+    assert "Baseline passed: served for" in cli.read("report.md")
+    assert cli(f"explain {row.trace}").returncode == row["exit"] == FAIL
+    assert "expect served" in rerun(cli, row, f"-- {NOTEBOOK}").stdout
+
+
+def test_a_deadline_that_was_only_assumed_is_inconclusive(cli):
+    row = cli.runs("survey", f"--only kill -n 2 -- {NOTEBOOK}")["kill"]
+
+    assert row.phases()["failover"] == "inconclusive"
+    assert "--set failover" in row["told"]["advice"][0]
+    assert cli(f"explain {row.trace}").returncode == row["exit"] == INCONCLUSIVE
+
+
+@pytest.mark.parametrize("limit, code", [("1s", FAIL), ("10m", PASS)])
+def test_max_downtime_limits_any_outage(cli, limit, code):
+    assert cli(f"survey -n 2 --only kill-all --max-downtime {limit} -- {NOTEBOOK}").returncode == code
+
+
+def test_an_interrupted_survey_reports_its_finished_rows(cli):
+    options = "-n 2 --only kill-all,follower-partition,link-cut -j 1 --format json --trace %.jsonl"
+    with cli.start(f"survey {options} --report report.md -- {NOTEBOOK}"):
+        wait_for(lambda: list(cli.folder.glob("*.jsonl")))
+    result = json.loads(cli.read("stdout"))
+
+    assert result["ending"] == "interrupted"
+    assert result["runs"][0]["cause"] != "interrupted"
+    assert "still to play" in cli.read("report.md")
+
+
+def test_shards_that_repeat_their_faults_add_up(cli):
+    for shard in 1, 2:
+        options = f"--only kill-all,follower-partition --repeat 2 -j 2 --shard {shard}/2"
+        cli.write(f"{shard}.json", cli(f"survey -n 2 {options} --format json -- {NOTEBOOK}").stdout)
+    merged = cli("explain 2.json 1.json")
+
+    assert merged.returncode == PASS
+    assert merged.stdout.count("worst of 2") == 2
+    assert re.search(r"kill-all +>\S+ s +>", merged.stdout)
+    assert "shards that are missing or incomplete: 1/2" in cli.explain("2.json")
+
+
+def test_a_cluster_that_does_not_start_costs_only_its_own_row(cli):
+    fails_once = f'[ "$1 $NODE" = "start B" ] && mkdir {cli.folder}/once && exit 7'
+    cli.write("fickle", f'#!/bin/sh\n# system: Fickle\n{fails_once}\nexec {NOTEBOOK} "$@"\n')
+    done = cli("survey -n 2 --only follower-partition,kill-all -j 1 --format json -- ./fickle")
+
+    assert done.returncode == USAGE
+    assert [run["cause"] for run in json.loads(done.stdout)["runs"]] == ["error", "held"]
+
+
+@pytest.mark.parametrize("pair, error", [("kil=resign", "no fault `kil`"), ("kill=x", "kill=ACTION")])
+def test_an_invalid_procedure_is_rejected(cli, pair, error):
+    cli.write("wrong", cli.read(RELUCTANT).replace("# client", f"# procedures: {pair}\n# client"))
+    done = cli("survey -- ./wrong")
+
+    assert done.returncode == USAGE
+    assert error in done.stderr
+
+
+# ---- links ----
+
+
+@pytest.mark.needs("redis")
+def test_a_fault_counts_only_if_it_touched_something(cli):
+    options = "--only link-cut,hung-disk --set links=2,failover=3s -- redis"
+    rows = cli.runs("survey", options, RINGLEADER_ASSUME_QUIET="")
+
+    assert {name: row.phases()["fault"] for name, row in rows.items()} == {
+        "hung-disk": "skipped",
+        "link-cut": "passed",
+        "link-cut-2": "passed",
+    }
+    assert rows["hung-disk"]["skipped"]
+
+
+def test_each_link_has_a_row_and_the_last_has_another_leader(cli):
+    rows = cli.runs("survey", f"--only link-cut -j 4 -- {RELUCTANT} 3")
+
+    assert [row["link"] for row in rows.values()] == [
+        "A (leader) and B (first follower)",
+        "A (leader) and C (last follower)",
+        "B (first follower) and C (last follower)",
+        "B (leader) and C (last follower)",
+    ]
+
+    cli.write("fixed", cli.read(RELUCTANT).replace("# actions: resign", ""))
+    assert "`switchover-first` needs" in rerun(cli, rows["link-cut-4"], "-- ./fixed").stderr
+
+
+def test_the_switchover_for_that_row_is_tried_three_times(cli):
+    row = cli.runs("survey", f"--only link-cut -j 4 -- {RELUCTANT} 4")["link-cut-4"]
+
+    assert row["link"] == "A (leader) and C (last follower)"
+    assert "still leads" in str(row["told"]["remarks"])
+
+
+# ---- services ----
+
+
+def test_a_correct_lock_passes_and_its_faults_outlast_the_lease(cli):
+    row = cli.survey("crash", f"--lease 6s --set fault-time=1s {SERVICE} {FLOCK}")
+    failover = row["phases"]["failover"]
+
+    assert row["exit"] == PASS, row["reason"]
+    assert failover["until_us"] - failover["from_us"] >= 6 * SECOND_US
+    assert row["phases"]["recovery"]["last_step"]["result"] == "passed"
+    assert rerun(cli, row, f"{SERVICE} {FLOCK}").returncode == PASS
+
+
+def test_a_lock_that_is_never_freed_fails_in_every_shard(cli):
+    options = "--only crash --shard 2/2 --lease 1s --set fault-time=1s,patience=15s"
+    rows = cli.runs("survey", f"{options} {SERVICE} {MKDIR}")
+
+    assert rows["no-fault"]["phases"]["recovery"]["last_step"]["result"] == "failed"
+    assert rows["crash"]["skipped"]
+    assert rerun(cli, rows["no-fault"], f"{SERVICE} {MKDIR}").returncode == FAIL
