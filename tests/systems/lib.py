@@ -145,10 +145,9 @@ class Cli:
         (run,) = self.runs("run scenario.ring", arguments).values()
         return run
 
-    def survey(self, fault, arguments):
-        """Runs one row of a survey. Other tests load the machine, so its deadlines are extended
-        by the measured wait for a CPU, as they are for users."""
-        return self.runs(f"survey --only {fault}", arguments, RINGLEADER_ASSUME_QUIET="")[fault]
+    def survey(self, fault, arguments, **variables):
+        """Runs one row of a survey."""
+        return self.runs(f"survey --only {fault}", arguments, **variables)[fault]
 
     def explain(self, path, options=""):
         return self(f"explain {path} {options}").stdout

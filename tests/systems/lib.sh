@@ -11,16 +11,6 @@ soon() {
     echo "never: $*"
     return 1
 }
-# holds FILE EXPRESSION...: each, in Python, of the first run in a report of --format json
-holds() {
-    python3 - "$@" << 'END'
-import json, sys
-report = json.load(open(sys.argv[1]))
-first = report["runs"][0]
-for claim in sys.argv[2:]:
-    print(claim if eval(claim, {"s": 1e6, **report, **first}) else f"NOT {claim}: {report}")
-END
-}
 # The processes of our sandboxes.  Redis overwrites its environment, so their networks are noted.
 ours() { grep -lsz "^NODE_DIR=$TMPDIR/" /proc/[0-9]*/environ | cut -d / -f 3; }
 # The loop starts no program: on a busy machine, the run could be over before the last process has had its turn.

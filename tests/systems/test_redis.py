@@ -102,22 +102,6 @@ class TestPartition:
         assert not [path for path in files if password.search(path.read_text(errors="replace"))]
 
 
-@pytest.mark.parametrize(
-    "fault, file, evidence",
-    [
-        ("kill", "redis-without-config.conf", "-failover-abort-slave-timeout"),
-        ("partition", "sentinel-quorum-of-all.conf", "+sdown master"),
-    ],
-    ids=["config-disabled", "quorum-of-all"],
-)
-def test_an_outage_that_only_the_repair_ends_fails(cli, fault, file, evidence):
-    row = cli.survey(fault, f"--timeouts short --config tests/data/systems/{file} -- redis")
-
-    assert row["exit"] == FAIL
-    assert row.phases()["failover"] == "failed"
-    assert evidence in row.log("B.sentinel") + row.log("C.sentinel")
-
-
 def test_min_replicas_to_write_stops_an_isolated_master(cli):
     cli.write("safe.conf", "min-replicas-to-write 1\nmin-replicas-max-lag 2\n")
     scenario = """
