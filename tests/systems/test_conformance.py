@@ -59,11 +59,11 @@ TABLE = {
     ),
     "keepalived": Adapter(
         ROLE_ONLY,
-        cannot_fail_over=TWO_NODES,
+        cannot_fail_over=Cluster("-n 2 --set patience=20s", "advert_int=3 B:down_timer_adverts=100"),
     ),
     "kubernetes": Adapter(
         ROLE_ONLY,
-        cannot_fail_over=TWO_NODES,
+        cannot_fail_over=Cluster("--set patience=20s", "--leader-elect-lease-duration=10m"),
     ),
     "mongodb": Adapter(
         LOCAL_READ,
@@ -74,8 +74,8 @@ TABLE = {
         cannot_fail_over=TWO_NODES,
     ),
     "nats": Adapter(
-        REPLICATION_STATUS,
-        cannot_fail_over=TWO_NODES,
+        LOCAL_READ,
+        cannot_fail_over=Cluster(settings="stream.num_replicas=2"),
     ),
     "pacemaker": Adapter(
         ROLE_ONLY,

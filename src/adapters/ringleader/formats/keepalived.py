@@ -11,10 +11,9 @@ from pathlib import PurePath
 
 from ringleader.config import ConfigFile, Reason, Rules
 from ringleader.node import IP, PEERS, address_of
-from ringleader.shared.address import INTERFACE, PREFIX_BITS, virtual_address
-from ringleader.shared.address_service import PORT
+from ringleader.shared.address import INTERFACE, PREFIX_BITS, SERVICE_CHECK, virtual_address
 
-CHECK = f'"/bin/grep -q :{PORT:04X} /proc/net/udp"'  # whether the service runs
+CHECK = f'"{SERVICE_CHECK}"'
 DEEPEST_BLOCK = 10
 
 RULES = Rules(

@@ -7,12 +7,19 @@ from xml.etree import ElementTree
 from xml.etree.ElementTree import Element, SubElement
 
 from ringleader.config import ConfigFile, Reason, Rules, seconds, secrets_in
+from ringleader.node import SHORT
 from ringleader.options import picked
 from ringleader.shared.address import INTERFACE, PREFIX_BITS, virtual_address
 
 SCHEMAS = Path("/usr/share/pacemaker")
 FENCE_AGENT = "fence_ringleader"
 ADDRESS_AGENTS = ("IPaddr", "IPaddr2", "IPv6addr", "aws-vpc-move-ip", "aliyun-vpc-move-ip")
+SERVICE_PROVIDER = "ringleader"  # its Dummy and Stateful also start and monitor our service
+# The monitors of these agents would not notice that a server process has died.
+SUPPORT_AGENTS = re.compile(
+    r"drbd|Filesystem|LVM.*|lvmlockd|clvm|controld|ZFS|Raid1|mdraid|iscsi|crypt|symlink|IP.*|Route"
+    r"|SendArp|iface-.*|ethmonitor|portblock|(aws|azure|gcp).*|MailTo|ClusterMon|Health.*|SysInfo"
+)
 TARGET_PARAMETERS = ("pcmk_host_list", "pcmk_host_map", "hostlist", "hostname", "plug", "port")
 PING_PARAMETERS = ("name", "dampen", "multiplier", "attempts", "timeout", "failure_score")
 FENCE_PARAMETERS = re.compile(r"delay|pcmk_(delay_.*|.*_timeout|.*_retries|.*_limit|reboot_action)")
@@ -22,7 +29,7 @@ PROPERTY_RULES = Rules(
     left_out={Reason.SERVICE: "stonith-watchdog-timeout have-watchdog"},
 )
 
-DEFAULT_FILE = """
+DEFAULT_FILE = f"""
 <configuration>
   <crm_config>
     <cluster_property_set id="cib-bootstrap-options">
@@ -30,9 +37,16 @@ DEFAULT_FILE = """
     </cluster_property_set>
   </crm_config>
   <resources>
-    <primitive id="address" class="ocf" provider="heartbeat" type="IPaddr2">
-      <operations><op id="monitor" name="monitor" interval="10s" timeout="20s"/></operations>
-    </primitive>
+    <group id="group">
+      <primitive id="address" class="ocf" provider="heartbeat" type="IPaddr2">
+        <operations><op id="monitor" name="monitor" interval="10s" timeout="20s"/></operations>
+      </primitive>
+      <primitive id="service" class="systemd" type="service">
+        <operations>
+          <op id="service-monitor" name="monitor" interval="{3 if SHORT else 10}s" timeout="20s"/>
+        </operations>
+      </primitive>
+    </group>
   </resources>
 </configuration>
 """
@@ -128,6 +142,22 @@ class Cib:
         found = (pair for pair in self._root.iter("nvpair") if pair.get("name") in delays)
         return max((seconds(pair.get("value")) for pair in found), default=0)
 
+    def service_monitor_s(self) -> float:
+        """After fit(): returns the longest interval at which our service is monitored, or 0."""
+        return max(
+            (
+                seconds(monitor.get("interval"))
+                for resource in self._root.iter("primitive")
+                if self._definition(resource).get("provider") == SERVICE_PROVIDER
+                for owner in (resource, self._definition(resource))
+                for monitor in owner.iterfind("operations/op[@name='monitor']")
+            ),
+            default=0,
+        )
+
+    def has_migration_threshold(self) -> bool:
+        return "migration-threshold" in pairs(self._root, ".//meta_attributes")
+
     def text(self) -> str:
         cib = Element(
             "cib", {"validate-with": self._schema}, admin_epoch="0", epoch="1", num_updates="0"
@@ -208,7 +238,7 @@ class Cib:
 
     def _fit_resource(self, resource: Element) -> None:
         definition, meta = self._definition(resource), self._inherited(resource)
-        name, agent = resource.get("id", ""), definition.get("type")
+        name, agent = resource.get("id", ""), definition.get("type", "")
         theirs = pairs(definition, "instance_attributes") | pairs(resource, "instance_attributes")
         runs_once = "cloned" not in meta and meta.get("target-role", "").lower() != "stopped"
 
@@ -230,7 +260,8 @@ class Cib:
             self._file.replace(f"resource {name}", Reason.ADDRESS)
         else:
             has_roles = is_true(meta.get("promotable", "")) or agent == "Stateful"
-            kind, ours = f"ocf:pacemaker:{'Stateful' if has_roles else 'Dummy'}", {}
+            provider = "pacemaker" if SUPPORT_AGENTS.fullmatch(agent) else SERVICE_PROVIDER
+            kind, ours = f"ocf:{provider}:{'Stateful' if has_roles else 'Dummy'}", {}
             self._file.replace(f"resource {name}", Reason.COMMAND)
 
         parts = zip(("class", "provider", "type"), kind.split(":"), strict=True)

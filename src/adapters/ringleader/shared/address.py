@@ -17,6 +17,8 @@ PREFIX_BITS = 24
 MOST_ADDRESSES = 100
 
 SERVICE = [sys.executable, "-I", address_service.__file__]
+_SOCKET = f":{PORT:04X}"
+SERVICE_CHECK = f"/bin/grep -q {_SOCKET} /proc/net/udp"  # service_runs() as a command
 
 APP_WAITS = (
     "A connection does not move with the address. Set timeouts for connecting and for each "
@@ -35,6 +37,10 @@ def virtual_address(index: int) -> str:
 
 def has_address() -> bool:
     return f" {ADDRESS}\n" in Path("/proc/net/fib_trie").read_text()
+
+
+def service_runs() -> bool:
+    return _SOCKET in Path("/proc/net/udp").read_text()
 
 
 def start_service() -> None:
@@ -57,12 +63,17 @@ class MovingAddress(System):
     """The node that holds ADDRESS leads. start() has to call start_service()."""
 
     ports: Mapping[int, str] = {PORT: "service"}
+    server_pattern = "address_service.py"
     overlap_s = 2
     driver = "UDP requests"
     stores_data = False
 
     def variables(self) -> Mapping[str, str]:
         return {"VIP": ADDRESS, "VIP_URL": f"http://{ADDRESS}:{PORT}/"}
+
+    def restart_server(self) -> None:
+        if not service_runs():
+            start_service()
 
     def client(self) -> Client:
         return AddressClient(self.client_timeout_s)

@@ -40,11 +40,17 @@ FOREGROUND = [*COMMAND, "--dont-fork", "--vrrp", "--log-console", "--no-syslog"]
 MISTAKE = re.compile(r"unknown|invalid|not valid|outside range|must be set|missing|not found", re.I)
 
 DEFAULT_FILE = f"""
+vrrp_script service_runs {{
+    script "{address.SERVICE_CHECK}"
+    interval 1
+    fall 2
+}}
 vrrp_instance service {{
     state BACKUP
     virtual_router_id 1
     priority {max(1, 210 - 10 * NUMBER)}
     virtual_ipaddress {{ {ADDRESS} }}
+    track_script {{ service_runs }}
 }}
 """
 
@@ -87,7 +93,7 @@ class Keepalived(MovingAddress):
 
     Nothing is stored. A small service on the address stands for HAProxy or the like, and answers
     with the name of its node. It is what `stop-server` and `crash-server` end. If keepalived alone
-    is killed, the address and the service stay.
+    is killed, the address and the service stay. Without a file, a track_script checks the service.
 
         ringleader survey keepalived --config lb1.conf --config lb2.conf
         ringleader -- keepalived nopreempt advert_int=2 vrrp_garp_master_refresh=5 C:priority=210
@@ -106,12 +112,12 @@ class Keepalived(MovingAddress):
         leader      holds the address
         follower    follows the sender of the last advertisement, if that is recent
         fault       its instance is in the state FAULT
+        no-service  is a backup whose service is down
     """
 
     title = "keepalived"
     install = "sudo apt install keepalived libuid-wrapper python3"
     config_names = ("keepalived.conf",)
-    server_pattern = "address_service.py"
     manager_pattern = "--dont-fork"
     remedies = Remedies(
         downtime="for a quicker failover, see `advert_int`",
@@ -172,7 +178,10 @@ class Keepalived(MovingAddress):
             seconds(script.get("interval", "1")) * seconds(script.get("fall", "1"))
             for script in self.root.all("vrrp_script")
         )
-        return (adverts + 1) * self._interval_s() + max(checks_s, default=0)
+        # A failed check with a weight only lowers the priority, so a backup has to preempt.
+        has_weights = any("weight" in line.split() for line in self.root.lines())
+        delay_s = seconds(self.instance.get("preempt_delay")) if has_weights else 0
+        return (adverts + 1) * self._interval_s() + max(checks_s, default=0) + delay_s
 
     # ---- starting ----
 
@@ -182,6 +191,8 @@ class Keepalived(MovingAddress):
             [*COMMAND, "--config-test"], capture_output=True, text=True, errors="replace"
         )
         for line in test.stderr.splitlines():
+            if "script_security not enabled" in line:  # in a sandbox, root owns no program
+                continue
             if test.returncode and (MISTAKE.search(line) or not self.config_files):
                 raise UsageError(re.sub(r"\([^()]*Line \d+\) ", "", line))
 
@@ -208,9 +219,6 @@ class Keepalived(MovingAddress):
     def restart_manager(self) -> int:
         return run_manager(FOREGROUND, replaces_server=True)
 
-    def restart_server(self) -> None:
-        os.execv(address.SERVICE[0], address.SERVICE)
-
     # ---- watching ----
 
     def can_fail_over(self) -> bool:
@@ -228,7 +236,9 @@ class Keepalived(MovingAddress):
             return Role("leader")
         if has_exited():
             return None
-        return Role("fault") if IN_FAULT else Role("follower", leader=master)
+        if IN_FAULT:
+            return Role("fault")
+        return Role("follower", leader=master) if address.service_runs() else Role("no-service")
 
     def read_settings(self) -> Mapping[str, object]:
         dump = RUN_DIR / "keepalived.json"

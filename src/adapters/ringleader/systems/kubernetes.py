@@ -88,6 +88,7 @@ def run_api_server(overrides: Mapping[str, str]) -> int:
 
     flags = {
         "etcd-servers": "http://127.0.0.1:2379",
+        "secure-port": API_PORT,
         "cert-dir": "certs",
         "advertise-address": IP,
         "service-cluster-ip-range": "10.96.0.0/24",
@@ -134,6 +135,8 @@ class Kubernetes(System):
 
     A store is only the API server with its etcd, and takes flags of kube-apiserver, but no file. It
     allows everything, and takes objects in any namespace, even one that was never created.
+
+    Roles: leader, follower, disconnected (it cannot read the Lease), and store, the API server.
     """
 
     title = "Kubernetes leases"
@@ -148,6 +151,7 @@ class Kubernetes(System):
     overlap_s = 1
     has_durable_terms = False  # the Lease's count fences no former holder
     ports = {API_PORT: "tls"}
+    server_pattern = "--secure-port="  # a scheduler, or the API server without its etcd
     driver = kubernetes
     has_outside_client = False
     stores_data = False  # the schedulers keep none, and the API server does not fail over
@@ -218,6 +222,7 @@ class Kubernetes(System):
         flags = {
             "kubeconfig": KUBECONFIG,
             "bind-address": "127.0.0.1",
+            "secure-port": SCHEDULER_PORT,
             "authorization-always-allow-paths": "/configz",
         }
         if self.configuration:
@@ -271,6 +276,8 @@ class Kubernetes(System):
         is_store = NODES[-1] == NODE
         if not (term if is_store else COMPETES):
             return Role("starting") if WAS_READY else None
+        if not term:
+            return Role("disconnected") if WAS_READY else None
         return Role("store" if is_store else "follower", term, holder if holder in PEERS else None)
 
     def read_settings(self) -> Mapping[str, object]:

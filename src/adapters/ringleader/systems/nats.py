@@ -19,7 +19,7 @@ from ringleader.formats.blocks import Bare
 from ringleader.formats.nats import Logins, parse_files, rendered_lines
 from ringleader.membership import become_spare, began_as, begin_as, end_spare, spare_option
 from ringleader.network import Link
-from ringleader.node import HOME, NODE, NODE_DIR, RUN_DIR, Mark, log, write_lines
+from ringleader.node import HOME, NODE, NODE_DIR, NODES, RUN_DIR, Mark, log, write_lines
 from ringleader.options import picked, typed, with_prefix
 from ringleader.process import Server, output, server_pid
 from ringleader.shared.http import ask_http
@@ -32,8 +32,15 @@ STREAM = "writes"
 SUBJECT = "ringleader.writes"
 GET_MESSAGE = f"$JS.API.STREAM.MSG.GET.{STREAM}"
 NO_SUCH_MESSAGE = 10037
+LONGEST_ELECTION_TIMEOUT_S = 9
 STEP_DOWNS_MAX = 20
 READ_BATCH = 200
+PLACEMENTS_MAX = 50
+CONSUMER = {
+    "ack_policy": "explicit",  # but nothing is acknowledged, so a work queue keeps its messages
+    "max_ack_pending": -1,
+    "mem_storage": True,
+}
 HAS_STREAM = Mark("has-stream")
 REFUSAL = r"nats-server: (?:\S+:\d+:\d+: )?(.*)|\[FTL\] (.*)"
 
@@ -55,7 +62,13 @@ class Session:
     def _send(self, *lines: str) -> None:
         self._stream.write("".join(f"{line}\r\n" for line in lines).encode())
 
-    def _next_message(self) -> tuple[str, Tree]:
+    def _request(self, subject: str, body: object) -> str:
+        """Returns the inbox of the answer."""
+        inbox, text = next(self._inboxes), json.dumps(body)
+        self._send(f"PUB {subject} {inbox} {len(text)}", text)
+        return inbox
+
+    def _next_message(self) -> tuple[str, Any]:
         while True:
             self._stream.flush()
             line = self._stream.readline().decode(errors="replace")
@@ -72,11 +85,7 @@ class Session:
 
     def ask_all(self, subject: str, bodies: Iterable[object]) -> list[Tree]:
         """Sends a request for each body at once. Any error fails, but that of a missing message."""
-        awaited = set()
-        for body, inbox in zip(map(json.dumps, bodies), self._inboxes, strict=False):
-            self._send(f"PUB {subject} {inbox} {len(body)}", body)
-            awaited.add(inbox)
-
+        awaited = {self._request(subject, body) for body in bodies}
         answers = []
         while awaited:
             inbox, answer = self._next_message()
@@ -90,6 +99,11 @@ class Session:
 
     def ask(self, subject: str, body: object) -> Tree:
         return self.ask_all(subject, [body])[0]
+
+    def pull(self, consumer: str, count: int) -> list[object]:
+        """Returns the next `count` messages of a consumer."""
+        self._request(f"$JS.API.CONSUMER.MSG.NEXT.{STREAM}.{consumer}", {"batch": count})
+        return [self._next_message()[1] for _ in range(count)]
 
 
 def nested(path: str, value: object) -> Tree:
@@ -106,6 +120,8 @@ def meta_leader() -> str | None:
 
 
 def role_under(leader: str | None) -> Role:
+    if not leader:
+        return Role("leaderless")
     return Role("leader") if leader == NODE else Role("follower", leader=leader)
 
 
@@ -125,7 +141,11 @@ class Nats(System):
     application gets the first whose password is not hashed. The command line takes any setting of
     that file, and after `stream.` those of the stream.
 
-    Roles: leader, follower, observer (it has no replica of the stream), exited, and spare.
+    Each replica is compared with the leader through a temporary consumer on its server, because
+    NATS can report a replica as current although it holds other messages.
+
+    Roles: leader, follower, observer (no replica of the stream is assigned to it), leaderless,
+    recovering (its replica is missing), exited, and spare.
     """
 
     title = "NATS JetStream"
@@ -162,6 +182,9 @@ class Nats(System):
 
     def version(self) -> str:
         return "NATS " + output("nats-server", "-v").split()[-1].lstrip("v")
+
+    def failover_s(self) -> float:
+        return LONGEST_ELECTION_TIMEOUT_S + 1
 
     def variables(self) -> Mapping[str, str]:
         names = {"user": "NATS_USER", "pass": "NATS_PASSWORD", "auth_token": "NATS_TOKEN"}
@@ -215,7 +238,7 @@ class Nats(System):
     def can_fail_over(self) -> bool:
         if not HAS_STREAM and meta_leader() == NODE:
             self._create_stream()
-        return bool(HAS_STREAM) and self._stream_role() != Role("follower")
+        return bool(HAS_STREAM) and self._stream_role().name in ("leader", "follower", "observer")
 
     def _stream_role(self) -> Role:
         accounts = jetstream_report().get("account_details", [])
@@ -226,12 +249,37 @@ class Nats(System):
             is_whole = "replicas" in group or own["config"]["num_replicas"] == 1
             return role_under(group.get("leader") if is_whole else None)
 
+        holders = self._holders()
+        return Role("recovering") if NODE in holders else Role("observer", leader=holders[0])
+
+    def _holders(self) -> list[str]:
+        """Returns the servers to which the stream is assigned, up or not, with its leader first."""
         group = self.tell_stream("INFO", timeout_s=1).get("cluster", {})
         holders = [group.get("leader"), *(one["name"] for one in group.get("replicas", []))]
-        return Role("follower") if NODE in holders else Role("observer", leader=holders[0])
+        if not set(holders) <= set(NODES):
+            raise Failed("the stream has no leader that knows all its replicas")
+        return holders
 
     def role(self) -> Role:
         return role_under(meta_leader()) if self.leader == "meta" else self._stream_role()
+
+    def holds_data(self) -> bool:
+        return NODE in self._holders()
+
+    def read_local(self) -> Iterable[int]:
+        """A consumer reads the replica of the server that runs it. NATS picks that server at
+        random, so consumers are created until one is placed here."""
+        request = {"stream_name": STREAM, "config": CONSUMER}
+        with closing(Session(NODE, self.logins.client, timeout_s=3)) as session:
+            for _ in range(PLACEMENTS_MAX):
+                consumer = session.ask(f"$JS.API.CONSUMER.CREATE.{STREAM}", request)
+                name, count = consumer["name"], consumer["num_pending"]
+                is_here = consumer.get("cluster", {}).get("leader") == NODE
+                messages = session.pull(name, count) if is_here and count else []
+                session.ask(f"$JS.API.CONSUMER.DELETE.{STREAM}.{name}", {})
+                if is_here:
+                    return [message for message in messages if isinstance(message, int)]
+        raise Failed("NATS places no consumer on this server")
 
     def read_settings(self) -> Mapping[str, object]:
         server = ask_http(NODE, MONITOR_PORT, "/varz", timeout_s=5)

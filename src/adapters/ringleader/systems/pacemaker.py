@@ -2,6 +2,7 @@
 
 import os
 import re
+import shlex
 import shutil
 import signal
 import subprocess
@@ -15,7 +16,14 @@ from ringleader import Failed, Refused, Remedies, Role, UsageError, action
 from ringleader.config import ConfigFile, for_this_node, seconds
 from ringleader.errors import attempt, wait_until
 from ringleader.formats import corosync as corosync_conf
-from ringleader.formats.pacemaker import DEFAULT_FILE, FENCE_AGENT, Cib, is_true, pairs
+from ringleader.formats.pacemaker import (
+    DEFAULT_FILE,
+    FENCE_AGENT,
+    SERVICE_PROVIDER,
+    Cib,
+    is_true,
+    pairs,
+)
 from ringleader.membership import begin_as, require_same
 from ringleader.node import (
     KIND,
@@ -49,6 +57,20 @@ CIB_FILE = NODE_DIR / "pacemaker/cib/cib.xml"
 PACEMAKER_RUNS = Mark("pacemaker-runs", RUN_DIR)
 IS_COMPLETE = Mark("is-complete")
 EXIT_FATAL = 100  # Pacemaker wants to stay down
+OCF_AGENTS = Path("/usr/lib/ocf/resource.d")
+
+# Wraps Pacemaker's agent of the same name. Status 7 means that the resource is stopped.
+SERVICE_AGENT = f"""#!/bin/sh
+{OCF_AGENTS}/pacemaker/"${{0##*/}}" "$@"
+status=$?
+{address.SERVICE_CHECK} || case $1 in
+start)
+    setsid -f {shlex.join(address.SERVICE)} >/dev/null 2>&1
+    until {address.SERVICE_CHECK}; do sleep 0.1; done ;;
+monitor)
+    [ $status = 7 ] || status=1 ;;
+esac
+exit $status"""
 
 # Corosync gets no real-time priority, and stays out of the machine's control groups.
 COROSYNC_PROCESS = {
@@ -118,6 +140,11 @@ def online() -> set[str]:
     return nodes
 
 
+def has_joined() -> bool:
+    is_online = bool(PACEMAKER_RUNS) and NODE in (attempt(online) or ())
+    return is_online and attempt(output, "crm_node", "--quorum") == "1\n"
+
+
 # ---- a node's own files ----
 
 
@@ -140,15 +167,32 @@ def mount_folders() -> None:
         bind("/dev/null", "/proc/sysrq-trigger")
 
 
-def install_fence_agent() -> None:
-    """Pacemaker looks only in /usr/sbin, so the node gets one with links to all that was there."""
-    real, own = RUN_DIR / "real-sbin", RUN_DIR / "sbin"
-    bind("/usr/sbin", real)
-    for program in real.iterdir():
-        (own / program.name).symlink_to(program.readlink() if program.is_symlink() else program)
+def shadow(folder: Path) -> Path:
+    """Gives this node its own version of a folder, with links to all that was there. Returns the
+    path at which files can be added."""
+    real, own = RUN_DIR / f"real-{folder.name}", RUN_DIR / folder.name
+    real.mkdir()
+    own.mkdir()
+    bind(folder, real)
+    for entry in real.iterdir():
+        if entry.is_dir():  # relative links that lead out of it have to keep working
+            (own / entry.name).mkdir()
+            bind(entry, own / entry.name)
+        else:
+            (own / entry.name).symlink_to(entry.readlink() if entry.is_symlink() else entry)
+    bind(own, folder)
+    return own
 
-    write_launcher(own / FENCE_AGENT, fence_agent.__name__)
-    bind(own, "/usr/sbin")
+
+def install_agents() -> None:
+    """Pacemaker looks for them only in fixed folders."""
+    write_launcher(shadow(Path("/usr/sbin")) / FENCE_AGENT, fence_agent.__name__)
+
+    provider = shadow(OCF_AGENTS) / SERVICE_PROVIDER
+    provider.mkdir()
+    for agent in provider / "Dummy", provider / "Stateful":
+        write_lines(agent, [SERVICE_AGENT])
+        agent.chmod(0o755)
 
 
 def test_files() -> None:
@@ -197,12 +241,15 @@ class Pacemaker(MovingAddress):
     asks the outside client, which `block A with outside` takes away. Any other agent becomes Dummy
     or Stateful, so the time that your services need to start is not part of the downtime.
 
+    Unless such a resource is storage or networking, it also starts and monitors our service, which
+    `crash-server` kills. If none has a monitor operation, nothing notices that.
+
     The command line takes Pacemaker's properties, and totem.NAME and quorum.NAME of corosync.conf.
 
     Roles:
         leader      holds the address
         follower    does not
-        joining     has started, and is not yet online in a partition with quorum
+        joining     is not online in a partition with quorum
         witness     runs corosync-qnetd
     """
 
@@ -231,6 +278,7 @@ class Pacemaker(MovingAddress):
         self.corosync = self._corosync_settings()
         self.has_device = bool(with_prefix(self.corosync, "quorum.device."))
         self._has_joined = False
+        self._watcher = threading.Thread(target=self._watch_membership, daemon=True)
         if len(corosyncs) == len(self.config_files):  # the CIB is ours
             self.list_defaults(self.cib.properties())
 
@@ -245,6 +293,8 @@ class Pacemaker(MovingAddress):
         is_knet = self.corosync.get("totem.transport", "knet") == "knet"
         self.ports = {5405: "knet" if is_knet else "totem", 5403: "qnetd", **self.ports}
         self._fit_cib(names)
+        if self.cib.has_migration_threshold():
+            self.procedures = {"server-crash": "cleanup"}
 
     # ---- the two files ----
 
@@ -320,12 +370,15 @@ class Pacemaker(MovingAddress):
             test_files()
 
     def version(self) -> str:
-        for program in "crm_resource", "ip", "ping", "/usr/lib/ocf/resource.d/heartbeat/IPaddr2":
+        for program in "crm_resource", "ip", "ping", f"{OCF_AGENTS}/heartbeat/IPaddr2":
             require(program)
         corosync = output("corosync", "-v").split("'")[1]
         return f"Pacemaker {output('pacemakerd', '--version').split()[1]}, Corosync {corosync}"
 
     def failover_s(self) -> float:
+        return max(self._node_failover_s(), self.cib.service_monitor_s() + 2)
+
+    def _node_failover_s(self) -> float:
         def setting_s(name: str, default_ms: float) -> float:
             return seconds(self.corosync.get(f"totem.{name}", default_ms), unit_s=0.001)
 
@@ -357,14 +410,7 @@ class Pacemaker(MovingAddress):
 
     def start(self) -> int:
         os.chdir(NODE_DIR)
-        for name in (
-            "log",
-            "resource-agents",
-            "sbin",
-            "real-sbin",
-            "corosync-qnetd",
-            "corosync-qdevice",
-        ):
+        for name in "log", "resource-agents", "corosync-qnetd", "corosync-qdevice":
             (RUN_DIR / name).mkdir(exist_ok=True)
         if NODE in WITNESSES:
             begin_as(KIND)
@@ -372,13 +418,13 @@ class Pacemaker(MovingAddress):
 
         require_same(self.properties)
         mount_folders()
-        install_fence_agent()
+        install_agents()
         self._write_files()
         address.start_service()
 
         # A machine that was back before the others had missed it would be told of its own fencing.
         if WAS_READY and self.fences:
-            time.sleep(self.failover_s())
+            time.sleep(self._node_failover_s())
         begin_as(KIND)  # this waits for all, for one that is late would be fenced
         return self._run_member()
 
@@ -421,19 +467,25 @@ class Pacemaker(MovingAddress):
             IS_COMPLETE.set()
         return bool(IS_COMPLETE)
 
+    def _watch_membership(self) -> None:
+        """Runs in a thread, because a slow answer must not delay the report of a new leader."""
+        while True:
+            time.sleep(2 if self._has_joined else 0.3)
+            self._has_joined = has_joined()
+
     def role(self) -> Role | None:
         if NODE in WITNESSES:
             output("corosync-qnetd-tool", "-s")
             return Role("witness")
 
+        if not self._watcher.ident:
+            self._has_joined = has_joined()
+            self._watcher.start()
         self._has_joined &= bool(PACEMAKER_RUNS)
         if has_address():
             return Role("leader")
         if not PACEMAKER_RUNS:
             return None
-
-        if not self._has_joined and NODE in (attempt(online) or ()):
-            self._has_joined = attempt(output, "crm_node", "--quorum") == "1\n"
         return Role("follower" if self._has_joined else "joining")
 
     def read_settings(self) -> Mapping[str, object]:
@@ -496,6 +548,9 @@ class Pacemaker(MovingAddress):
 
     @action
     def cleanup(self) -> str:
-        """crm_resource --cleanup for this node"""
+        """crm_resource --cleanup for this node
+
+        A node that has reached a resource's migration-threshold may not run it until then. See
+        "Moving Resources Due to Failure" in Pacemaker Explained."""
         output("crm_resource", "--cleanup", f"--node={NODE}")
         return f"the failures on {NODE} are forgotten"

@@ -3,6 +3,7 @@
 import contextlib
 import gc
 import os
+import shutil
 import signal
 import socket
 import time
@@ -29,7 +30,7 @@ from ringleader.node import (
     log,
     write_lines,
 )
-from ringleader.process import Server, output, require
+from ringleader.process import Server, output, require, server_pid, start_again, stop_server
 from ringleader.proxy import Proxy, proxies
 
 pika = Library("pika", errors=("exceptions.AMQPError",))
@@ -68,6 +69,7 @@ MESSAGES = """{ok, Count, _} =
     ra:consistent_query({Queue, node()}, fun rabbit_fifo:query_messages_total/1, 1000), [Count]"""
 OBSERVES = """ready = rabbit_boot_state:get(), {ok, Record} = rabbit_amqqueue:lookup(Name),
     false = lists:member(node(), rabbit_amqqueue:get_quorum_nodes(Record)), [true]"""
+APPLIED = "maps:values(ra_counters:counters({Queue, node()}, [last_applied]))"
 TRANSFER = "[ra:transfer_leadership({Queue, node()}, {Queue, 'rabbit@%s'})]"
 SERVING = "rabbit_nodes:list_serving()"
 SETTINGS = {
@@ -90,6 +92,12 @@ def ask(code: str, timeout_s: float = 2, host: str = "127.0.0.1") -> list[str]:
 def order(code: str) -> None:
     if (answer := ask(code, timeout_s=30)) != ["ok"]:
         raise Failed(f"RabbitMQ answers: {' '.join(answer) or 'nothing'}")
+
+
+def applied_index() -> int:
+    if not (answer := ask(NAMES + APPLIED)):
+        raise Failed("its replica of the queue does not answer")
+    return int(answer[0])
 
 
 def queue_is_empty() -> bool:
@@ -131,8 +139,12 @@ class RabbitMQ(System):
 
     Several files are joined, as those in conf.d are.
 
-    Roles: leader, stuck, follower, candidate and the other states of Ra; observer, which serves
-    clients but has no replica of the queue; and stopped, where only Erlang runs.
+    Only the leader delivers messages, so a replica is checked by the Raft index that it has
+    applied. After a `wipe`, call `replace` at once: with RabbitMQ 4.2.5, an empty node that booted
+    under its old name has deleted the virtual host of the whole cluster.
+
+    Roles: leader, stuck, follower, candidate, waiting and the other states of Ra; observer, which
+    serves clients but has no replica of the queue; and stopped, where only Erlang runs.
     """
 
     title = "RabbitMQ quorum queue"
@@ -147,6 +159,7 @@ class RabbitMQ(System):
     server_pattern = "-s rabbit boot"
     driver = pika
     client_timeout_s = 2
+    procedures = {"wipe": "replace"}
     remedies = Remedies(
         downtime=f"for a quicker failover, see `{POLL_INTERVAL}` and `net_ticktime`",
         app_waits="Set a shorter heartbeat and a timeout for connecting, and give it all nodes.",
@@ -209,6 +222,7 @@ class RabbitMQ(System):
             "RABBITMQ_ENABLED_PLUGINS_FILE": f"{NODE_DIR}/plugins",
             "RABBITMQ_SCHEDULER_BIND_TYPE": "u",  # the nodes share the cores
             "ERL_FLAGS": "+S 1 +sbwt none +sbwtdcpu none +sbwtdio none",
+            "RUNNING_UNDER_SYSTEMD": "true",  # the script then replaces itself with Erlang
             "ERL_CRASH_DUMP_SECONDS": "0",
             **({"RABBITMQ_FEATURE_FLAGS": "-khepri_db"} if self.metadata == "mnesia" else {}),
         }
@@ -278,10 +292,27 @@ class RabbitMQ(System):
         elif time.monotonic() > self._progress_s + STUCK_S:
             name = "stuck"
 
-        name = {"pre_vote": "candidate", "await_condition": "follower"}.get(name, name)
+        name = {"pre_vote": "candidate", "await_condition": "waiting"}.get(name, name)
         leader = leader.partition("@")[2]
         known_term = int(term) or None  # the counter is 0 until the queue has read its term
         return Role(name, known_term, leader if name == "follower" and leader in PEERS else None)
+
+    def holds_data(self) -> bool:
+        return not ask(NAMES + OBSERVES)
+
+    def check_replication(self) -> None:
+        if ask("[rabbit_boot_state:get()]") != ["ready"]:
+            raise Failed("RabbitMQ has not finished booting")
+
+        own = ask(NAMES + STATE)
+        leader = own[2].partition("@")[2] if own else ""
+        state = ask(NAMES + STATE, host=leader) if leader else []
+        if state[:1] != ["leader"]:
+            raise Failed("its replica of the queue reaches no leader")
+
+        committed = int(state[3])
+        if not wait_until(lambda: applied_index() >= committed, timeout_s=2):
+            raise Failed(f"it has applied Raft index {applied_index()} of {committed}")
 
     def read_settings(self) -> Mapping[str, object]:
         return {name: value for name, code in SETTINGS.items() for value in ask(code)}
@@ -296,6 +327,12 @@ class RabbitMQ(System):
 
     def _control(self, *command: str) -> str:
         return output(*command, env=self._environment(), cwd=NODE_DIR).strip()
+
+    def _add_replicas(self) -> None:
+        wait_until(lambda: ask("[rabbit:is_serving()]") == ["true"])
+        report = self._control("rabbitmq-queues", "grow", f"rabbit@{NODE}", "all")
+        if not wait_until(self.holds_data, timeout_s=10):
+            raise Failed(f"{NODE} has no replica of the queue: {report}")
 
     @action
     def resign(self, target: str | None = None) -> str:
@@ -324,14 +361,32 @@ class RabbitMQ(System):
     def join(self) -> str:
         """Starts this spare, which finds the cluster, and runs `rabbitmq-queues grow`."""
         end_spare()
-        wait_until(lambda: ask("[rabbit:is_serving()]") == ["true"])
-        self._control("rabbitmq-queues", "grow", f"rabbit@{NODE}", "all")
+        self._add_replicas()
         return f"{NODE} has joined the cluster"
 
     @action
     def remove(self, target: str) -> str:
         """rabbitmqctl forget_cluster_node; the target has to be down"""
         return self._control("rabbitmqctl", "forget_cluster_node", f"rabbit@{target}")
+
+    @action
+    def replace(self) -> str:
+        """Stops this node, has the others forget it, and joins it again with an empty disk.
+
+        RabbitMQ's guide to quorum queues requires this of a member that is permanently lost."""
+        wait_until(server_pid)
+        stop_server(limit_s=1)
+        peer = next((peer for peer in PEERS if ask(SERVING, timeout_s=10, host=peer)), None)
+        if not peer:
+            raise Failed("no other node is serving")
+
+        self._control(
+            "rabbitmqctl", f"--node=rabbit@{peer}", "forget_cluster_node", f"rabbit@{NODE}"
+        )
+        shutil.rmtree(NODE_DIR / "data", ignore_errors=True)
+        start_again()
+        self._add_replicas()
+        return f"{NODE} was removed from the cluster, and has joined it again"
 
 
 class Publisher:

@@ -49,7 +49,14 @@ STORAGE_INSTALLS = {
 CONFIGURATION = RUN_DIR / "vault.json"
 SECRETS = SHARED_DIR / "secrets"  # the unseal key and the root token
 SNAPSHOT = SHARED_DIR / "snapshot"
+ETCD_JOIN_FLAGS = RUN_DIR / "etcd-join-flags"  # from the action `replace-etcd`
 APPLICATION_TOKEN = "ringleader"
+
+# The faults of a survey that can restart a server, which is then sealed.
+SEALING_FAULTS = (
+    *("kill", "kill-all", "shutdown", "crash", "server-crash", "wipe"),
+    *("full-disk", "rolling-restart", "clock-failover"),
+)
 
 SHORT_RAFT = {
     "performance_multiplier": 1,
@@ -160,8 +167,13 @@ def storage_command(storage: str) -> list[str]:
 
 def keep_storage_running(storage: str) -> None:
     """Beside a member. SIGTERM must not reach it, because Vault needs it to release its lock."""
+    joining: list[str] = []
     while True:
-        status = subprocess.call(storage_command(storage), start_new_session=True)
+        if flags := attempt(ETCD_JOIN_FLAGS.read_text):
+            joining = flags.split()
+            ETCD_JOIN_FLAGS.unlink()
+            shutil.rmtree("etcd", ignore_errors=True)
+        status = subprocess.call([*storage_command(storage), *joining], start_new_session=True)
         log(f"{storage} has exited with {status}, and starts again.")
         time.sleep(1)
 
@@ -170,6 +182,36 @@ def storage_answers(storage: str) -> bool:
     if storage == "consul":
         return bool(ask_http(NODE, STORAGE_PORTS[storage], "/v1/status/leader") != '""')
     return all(listens(node, STORAGE_PORTS[storage]) for node in storage_servers())
+
+
+def check_raft() -> None:
+    leader = Api(active().host, timeout_s=3)
+    if NODE not in leader.voters():
+        raise Failed("it has no vote in Raft")
+
+    def applied() -> int:
+        return int(Api().ask("sys/leader").get("raft_applied_index", 0))
+
+    wanted = leader.ask("sys/leader")["raft_applied_index"]
+    if not wait_until(lambda: applied() >= wanted, timeout_s=2):
+        raise Failed(f"it has applied Raft index {applied()} of {wanted}")
+
+
+def check_consul() -> None:
+    try:
+        health = ask_http(NODE, STORAGE_PORTS["consul"], "/v1/operator/autopilot/health")
+    except HttpError as error:
+        if error.status != 429:  # some server is unhealthy, perhaps another
+            raise
+        health = error.answer
+    if not any(one["Name"] == NODE and one["Healthy"] for one in health["Servers"] or ()):
+        raise Failed("autopilot does not report its Consul server as healthy")
+
+
+def check_etcd() -> None:
+    """A member answers a linearizable read only once it has caught up."""
+    if not attempt(etcd.order, NODE, "kv/range", key="AA=="):
+        raise Failed("its etcd member answers no read")
 
 
 def storage_addresses(storage: str) -> Tree:
@@ -199,8 +241,11 @@ class Vault(System):
     The command line takes the parameters of the storage, and after `listener.`, `server.` and
     `autopilot.` those of the listener, of the top level, and of `autopilot set-config`.
 
-    Roles: leader, follower, sealed, removed, exited, spare and the kinds. On a busy machine, a new
-    node of Vault 2.0.1 has taken itself for `removed` while it was catching up.
+    A standby serves no reads, so it is checked by its vote and the Raft index that it has applied,
+    or else by the health of the Consul or etcd server beside it.
+
+    Roles: leader, follower, disconnected, sealed, removed, exited, spare and the kinds. On a busy
+    machine, a new node of Vault 2.0.1 has taken itself for `removed` while it was catching up.
     """
 
     title = "Vault with integrated storage"
@@ -261,6 +306,10 @@ class Vault(System):
         self._unsealer = Thread()
         if self.unsealing == "auto":  # without that stanza, their nodes stay sealed after a restart
             self.list_defaults(["seal"])
+        else:
+            self.procedures = dict.fromkeys(SEALING_FAULTS, "unseal")
+        if self.storage == "etcd":
+            self.procedures = {**self.procedures, "wipe": "replace-etcd"}
 
     def version(self) -> str:
         return "Vault " + output("vault", "version").split()[1].strip("v,")
@@ -366,7 +415,16 @@ class Vault(System):
 
         address = (attempt(Api().ask, "sys/leader") or {}).get("leader_address")
         named = (node for node in MEMBERS if node != NODE and url_of(node) == address)
+        # A standby keeps naming a leader that it has lost. Older versions do not report that.
+        if not health.get("ha_connection_healthy", True):
+            return Role("disconnected")
         return Role("follower", leader=next(named, None))
+
+    def holds_data(self) -> bool:
+        return self.has_raft or NODE in storage_servers()
+
+    def check_replication(self) -> None:
+        {"raft": check_raft, "consul": check_consul, "etcd": check_etcd}[self.storage]()
 
     def read_settings(self) -> Mapping[str, object]:
         api = Api(timeout_s=10)
@@ -410,9 +468,31 @@ class Vault(System):
 
     @action
     def unseal(self) -> str:
-        """`operator unseal`"""
-        Api().unseal(timeout_s=30)
+        """`operator unseal`
+
+        Without auto-unseal, each restart needs this. See "Seal/Unseal" in Vault's concepts."""
+        if KIND == "witness":
+            return f"{NODE} runs no Vault, so nothing was done"
+        if (health := attempt(Api().health)) and not health["sealed"]:
+            return f"{NODE} is not sealed, so nothing was done"
+
+        Api().unseal(timeout_s=30 + 2 * self.failover_s())
         return f"{NODE} is unsealed"
+
+    @action
+    def replace_etcd(self) -> str:
+        """`etcdctl member remove` and `member add` for this node's etcd, and then `unseal`
+
+        See "Replace a failed machine" in etcd's guide to runtime reconfiguration."""
+        if KIND == "witness":
+            raise Refused("only an etcd beside a Vault server can be replaced")
+
+        done = f"{NODE} runs no etcd"
+        if self.storage == "etcd" and NODE in (servers := storage_servers()):
+            others = [node for node in servers if node != NODE]
+            write_lines(ETCD_JOIN_FLAGS, etcd.replace_etcd_member(others))
+            done = f"{NODE} is a new member of etcd"
+        return f"{done}; {self.unseal()}" if self.unsealing == "manual" else done
 
     @action
     def join(self) -> str:

@@ -6,6 +6,7 @@ import socket
 import struct
 import threading
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -110,6 +111,10 @@ class Session:
             self.close()
             raise TimeoutError("it opens no session")
 
+    def numbers(self) -> Iterable[int]:
+        """The server answers from its own copy."""
+        return map(int, self.driver.get_children_async("/writes").get(timeout=10))
+
     def close(self) -> None:
         """The driver waits for the server's answer, so that is left to a thread."""
 
@@ -140,7 +145,7 @@ class ZnodeClient(Client):
         """After a write of its own, a session sees all earlier ones. `sync` asks no majority."""
         with self._link as session:
             session.driver.set_async("/writes", b"").get(timeout=5)
-            return map(int, session.driver.get_children_async("/writes").get(timeout=10))
+            return session.numbers()
 
 
 class ZooKeeper(System):
@@ -277,6 +282,12 @@ class ZooKeeper(System):
         if mode in ("follower", "observer"):
             return Role(mode, epoch, followed(), voters())
         return None if self.observes else Role("candidate", epoch)
+
+    def read_local(self) -> Iterable[int]:
+        with closing(Session(NODE, timeout_s=5)) as session:
+            if not session.driver.exists_async("/writes").get(timeout=5):
+                return []
+            return session.numbers()
 
     def read_settings(self) -> Mapping[str, object]:
         return picked(ask("conf", "="), [*REPORTED, *self.overrides])
