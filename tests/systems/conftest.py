@@ -24,6 +24,16 @@ def pytest_addoption(parser):
     parser.addoption("--tap", action="store_true", help="end with the results in TAP")
 
 
+def pytest_collection_modifyitems(items):
+    """A test that applies to none of the chosen systems is dropped, and not reported as skipped."""
+
+    def has_no_parameters(item):
+        reasons = (marker.kwargs.get("reason", "") for marker in item.iter_markers("skip"))
+        return any("empty parameter set" in reason for reason in reasons)
+
+    items[:] = [item for item in items if not has_no_parameters(item)]
+
+
 def pytest_terminal_summary(terminalreporter, config):
     if not config.getoption("tap"):
         return

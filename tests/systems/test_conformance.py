@@ -129,11 +129,25 @@ class StaysDown({adapter.__name__}):
 StaysDown.main()
 """
 
+# These systems survive a crash of the service only if they are configured to check it.
+SERVICE_CHECKS = {
+    "keepalived": {
+        PASS: Cluster("--config tests/data/configs/keepalived.conf"),
+        FAIL: Cluster("--config tests/data/configs/keepalived-weight-nopreempt.conf"),
+    },
+    "pacemaker": {
+        PASS: Cluster("-n 2"),
+        FAIL: Cluster("-n 2 --config tests/data/configs/cib-unmonitored.xml", "stonith-enabled=no"),
+    },
+}
+
 
 def pytest_generate_tests(metafunc):
     if "system" in metafunc.fixturenames:
         wanted = metafunc.config.getoption("systems")
         names = TABLE if wanted == "all" else wanted.split()
+        if metafunc.function is test_a_server_crash_needs_a_service_check:
+            names = [name for name in names if name in SERVICE_CHECKS]
         systems = [pytest.param(name, marks=pytest.mark.needs(name)) for name in names]
         metafunc.parametrize("system", systems)
 
@@ -186,3 +200,13 @@ def test_a_member_that_does_not_recover_is_named(cli, system):
     assert row.phases()["recovery"] == "failed"
     assert row["phases"]["recovery"]["unhealthy"] == [killed_node(row)]
     assert re.search(rf"\b{killed_node(row)}\b", row["reason"])
+
+
+@pytest.mark.parametrize("verdict", [PASS, FAIL], ids=["checked", "unchecked"])
+def test_a_server_crash_needs_a_service_check(cli, system, verdict):
+    cluster = SERVICE_CHECKS[system][verdict]
+    arguments = f"--timeouts short {cluster.options} -- {system} {cluster.settings}"
+    row = cli.survey("server-crash", arguments)
+
+    assert row["exit"] == verdict, row["reason"]
+    assert row.phases()["failover"] == ("passed" if verdict == PASS else "failed")
