@@ -124,7 +124,9 @@ class Cli:
         """Runs a command to its end, with these additions to the environment."""
         with self.start(arguments, **variables) as process:
             code = process.wait()
-        return subprocess.CompletedProcess(arguments, code, self.read("stdout"), self.read("stderr"))
+        return subprocess.CompletedProcess(
+            arguments, code, self.read("stdout"), self.read("stderr")
+        )
 
     def runs(self, command, arguments, **variables):
         """Returns the results of `run` or `survey` by their names."""

@@ -1,6 +1,6 @@
 """What every adapter must do, checked against the real system.
 
-    pytest tests/systems/test_conformance.py --systems 'patroni galera'
+pytest tests/systems/test_conformance.py --systems 'patroni galera'
 """
 
 # workers: 6

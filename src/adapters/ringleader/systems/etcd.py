@@ -404,4 +404,5 @@ class EtcdClient(Client):
 
     def read(self) -> list[int]:
         with self._server as server:
+            server.timeout = 5  # reading all keys takes longer than one request may
             return numbers_in((entry.key, entry.version) for _, entry in server.get_prefix(PREFIX))
