@@ -59,11 +59,11 @@ TABLE = {
     ),
     "keepalived": Adapter(
         ROLE_ONLY,
-        cannot_fail_over=Cluster("-n 2 --set patience=20s", "advert_int=3 B:down_timer_adverts=100"),
+        cannot_fail_over=Cluster("-n 2", "advert_int=2 B:down_timer_adverts=100"),
     ),
     "kubernetes": Adapter(
         ROLE_ONLY,
-        cannot_fail_over=Cluster("--set patience=20s", "--leader-elect-lease-duration=10m"),
+        cannot_fail_over=Cluster("--set failover=8s", "--leader-elect-lease-duration=10m"),
     ),
     "mongodb": Adapter(
         LOCAL_READ,

@@ -132,8 +132,8 @@ def run_watchdog(pipe: int) -> None:
     timeout_s, is_armed = 60, False
     while select.select([pipe], [], [], timeout_s if is_armed else None)[0]:
         written = os.read(pipe, 65536)
-        for seconds in re.findall(rb"timeout=(\d+)", written):
-            timeout_s = int(seconds)
+        for number in re.findall(rb"timeout=(\d+)", written):
+            timeout_s = int(number)
         is_armed = not written.endswith(b"V")
 
     log(f"The watchdog has not been fed for {timeout_s} s, and reboots {NODE}.")
