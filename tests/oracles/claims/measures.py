@@ -103,6 +103,17 @@ class Measures:
         return joined([(event["from_us"], event["until_us"])
                        for event in self.world.of(kind, node=node, until_us=self.now_us)], WRITE_GAP_US)
 
+    def leading(self, node, since_us=0):
+        """Its writing, with the pauses in which neither a command nor a change of leaders can have deposed it."""
+        changes_us = [command.t_us for command in self.world.commands if command.word not in ("note", "read")]
+        changes_us += [now.t_us for before, now in zip(self.moments, self.moments[1:]) if before.acting() != now.acting()]
+        spans, pauses = self.writing("acknowledged", node), []
+        for index, (from_us, _) in enumerate(spans):
+            earlier = index - (1 if node in self.world.at(from_us).acting() else 2)
+            if earlier >= 0 and spans[earlier][1] > max([since_us] + [t_us for t_us in changes_us if t_us <= from_us]):
+                pauses.append([spans[earlier][1], from_us])
+        return joined(spans + pauses)
+
     def kept_by_client(self, client):
         """When the client beside this node, or the one that is "outside", had writes that last."""
         events = [event for event in self.world.of("served", until_us=self.now_us) if (event["node"] or "outside") == client]
@@ -142,12 +153,12 @@ class Measures:
     def primaries_split(self):
         """The stretches in which two primaries that are apart both write, but for the first moments after a fault."""
         faults_us = [command.t_us for command in self.world.commands if command.word not in ("note", "read")]
-        spans = {name: self.writing("acknowledged", name) for name in self.world.names}
         found = []
         for one, other in itertools.combinations(self.world.names, 2):
             for from_us, until_us in self.stretches(lambda m: {one, other} <= m.acting() and m.apart({one, other})):
                 from_us = max([from_us] + [t_us + WRITE_GAP_US for t_us in faults_us if t_us <= from_us])
-                found += [(max(from_us, a[0], b[0]), min(until_us, a[1], b[1])) for a in spans[one] for b in spans[other]]
+                found += [(max(from_us, a[0], b[0]), min(until_us, a[1], b[1]))
+                          for a in self.leading(one, from_us) for b in self.leading(other, from_us)]
         return joined(span for span in found if span[0] <= span[1])
 
     def split_brain(self):
@@ -159,7 +170,7 @@ class Measures:
             return self.total_us(lambda m: len(surely_commit(m)) > 1), self.total_us(lambda m: len(may_commit(m)) > 1)
         if not all(event["by_leader"] for event in self.world.of("acknowledged")):
             return 0, self.claimed_us()
-        spans = [span for name in self.world.names for span in self.writing("acknowledged", name)]
+        spans = [span for name in self.world.names for span in self.leading(name)]
         both = joined((max(a[0], b[0]), min(a[1], b[1])) for i, a in enumerate(spans) for b in spans[:i]
                       if max(a[0], b[0]) <= min(a[1], b[1]))
         total_us = sum(until_us - max(from_us, self.ready_us) for from_us, until_us in both if until_us > self.ready_us)

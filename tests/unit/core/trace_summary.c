@@ -386,6 +386,87 @@ TEST(writes_on_both_sides_are_a_split_brain_and_lost_ones_are_downtime) {
                 "6000 intervals => failover 1000-3000, downtime 999-3500, split brain 3500-6000\n");
 }
 
+/* For length_ms, A and B each acknowledge single writes with these periods; 0 means none. */
+static void write_every(int a_ms, int b_ms, bool by_leader, int length_ms) {
+    const int from_ms = (int)(trace.now_us / US_PER_MS);
+    for (int ms = 1; ms <= length_ms; ms++) {
+        trace.now_us = MS(from_ms + ms);
+        const bool is_a = a_ms > 0 && ms % a_ms == 50, is_b = b_ms > 0 && ms % b_ms == 150;
+        if (is_a || is_b)
+            put_writes(SYSTEM_EVENT_ACKNOWLEDGED, is_b, by_leader, from_ms + ms - 1, from_ms + ms);
+    }
+}
+
+static int64_t split_brain_ms(void) {
+    return summary_of(&cluster, trace.now_us).split_brain_us / US_PER_MS;
+}
+
+static void isolate_the_leader(void) {
+    begin(&subject_system, true);
+    STORY(play, "0 ABC starts\n0 A leads\n0 ready\n1000 isolate A\n");
+}
+
+static void check_two_writers(int a_ms, int b_ms, bool by_leader) {
+    write_every(a_ms, b_ms, by_leader, 10000);
+    assert_uint_in_range(split_brain_ms(), 7800, 10000);
+}
+
+TEST(split_brain_does_not_depend_on_the_write_rate) {
+    static const int periods_ms[] = { 200, 700, 2000, 3000 };
+    for (size_t a = 0; a < COUNT_OF(periods_ms); a++) {
+        for (size_t b = 0; b < COUNT_OF(periods_ms); b++) {
+            for (int by_leader = 0; by_leader < 2; by_leader++) {
+                isolate_the_leader();
+                STORY(play, "3000 B leads\n");
+                check_two_writers(periods_ms[a], periods_ms[b], by_leader);
+            }
+
+            isolate_the_leader(); /* only the clients know that B leads */
+            check_two_writers(periods_ms[a], periods_ms[b], true);
+
+            begin_primaries(3, KIND_MEMBER);
+            STORY(play, "1000 partition A\n3000\n");
+            check_two_writers(periods_ms[a], periods_ms[b], false);
+        }
+    }
+}
+
+TEST(a_slow_split_brain_outlasts_its_partition_and_the_spans_that_are_kept) {
+    isolate_the_leader();
+    STORY(play, "3000 B leads\n");
+    write_every(3000, 3000, false, 9000);
+    STORY(play, "12000 heal\n");
+    write_every(3000, 3000, false, 300000);
+    assert_uint_in_range(split_brain_ms(), 300000, 309000);
+}
+
+TEST(slow_writes_across_repeated_failovers_are_no_split_brain) {
+    begin(&subject_system, true);
+    STORY(play, "0 ABC starts\n0 A leads\n0 ready\n");
+    for (int ms = 0; ms < 30000; ms += 6000) {
+        /* Each successor acknowledges its first write before a poll shows its role. */
+        write_every(700, 0, true, 2800);
+        write_every(0, 700, true, 200);
+        STORY(play, short_format("%d A is follower\n", ms + 3000).data);
+        STORY(play, short_format("%d B leads\n", ms + 3000).data);
+        write_every(0, 700, true, 2800);
+        write_every(700, 0, true, 200);
+        STORY(play, short_format("%d B is follower\n", ms + 6000).data);
+        STORY(play, short_format("%d A leads\n", ms + 6000).data);
+    }
+
+    assert_int_equal(split_brain_ms(), 0);
+}
+
+TEST(one_late_answer_of_a_stale_leader_is_only_an_instant) {
+    isolate_the_leader();
+    write_every(700, 0, true, 1000);
+    STORY(play, "3000 B leads\n");
+    write_every(0, 700, true, 10000);
+    write_every(10000, 700, true, 10000);
+    assert_int_equal(split_brain_ms(), 1);
+}
+
 TEST(the_intervals_add_up_even_when_the_state_has_forgotten_old_writes) {
     begin(&subject_system, true);
     STORY(play, "0 ABC starts\n0 A leads\n0 ready\n");
@@ -397,7 +478,7 @@ TEST(the_intervals_add_up_even_when_the_state_has_forgotten_old_writes) {
 
     const struct summary summary = summary_of(&cluster, trace.now_us);
     summary_intervals_end(&intervals, &cluster, trace.now_us);
-    assert_int_equal(summary.split_brain_us, 3 * WRITE_SPANS_MAX * MS(100));
+    assert_int_equal(summary.split_brain_us, trace.now_us - MS(900));
     assert_int_equal(sum_us[SUMMARY_SPLIT_BRAIN], summary.split_brain_us);
     assert_true(summary.downtime_us >= (3 * WRITE_SPANS_MAX - 1) * MS(1000));
     assert_int_equal(sum_us[SUMMARY_DOWNTIME], summary.downtime_us);

@@ -302,6 +302,45 @@ TEST(an_old_holder_that_works_on_slowly_is_a_split_brain) {
           "violations 22000 => 12050 single leader: A and B work at once for more than 1.00 s\n");
 }
 
+TEST(two_workers_are_a_split_brain_however_much_a_fault_slows_them_down) {
+    static const int periods_ms[] = { 200, 700, 2000, 3000 };
+    for (size_t a = 0; a < COUNT_OF(periods_ms); a++) {
+        for (size_t b = 0; b < COUNT_OF(periods_ms); b++) {
+            begin_service(false, 0);
+            STORY(service, "A works 0..5000/100\nA faults 5010\n");
+            add_work(A, WORK_PIECE, text_temp("5150..20000/%d", periods_ms[a]), "", "");
+            add_work(B, WORK_PIECE, text_temp("10000..20000/%d", periods_ms[b]), "", "");
+            STORY(service, "violations 20000 => [...]A and B work at once[...]\n");
+            assert_uint_in_range(summary_of(&monitor.state, MS(20000)).split_brain_us,
+                                 MS(10000 - 2 * time_max(periods_ms[a], periods_ms[b])), MS(10000));
+        }
+    }
+}
+
+TEST(slow_handovers_are_no_split_brain) {
+    FOR_EACH (lines,
+              /* back and forth */
+              "A works 6000..9000/1000\nB works 10000..13000/1000\n"
+              "A works 14000..17000/1000\nB works 18000..21000/1000\n",
+              /* two lines in each turn */
+              "A works 6000..22000/4000\nA works 7000..23000/4000\n"
+              "B works 8000..24000/4000\nB works 9000..25000/4000\n",
+              /* one late line */
+              "A works 6000..9000/1000\nB works 10000..25000/1000\nA works 20500\n") {
+        begin_service(false, 0);
+        STORY(service, "A works 0..5000/100\nA faults 5010\n");
+        STORY(service, lines);
+        STORY(service, "cost 25000 => [...]split 0\n");
+    }
+}
+
+TEST(copies_that_took_turns_before_the_fault_may_go_on_doing_so) {
+    begin_service(false, 0);
+    STORY(service, "A works 0..20000/3000\nB works 1000..20000/3000\nC works 2000..20000/3000\n"
+                   "A faults 5010\n"
+                   "cost 20000 => down 0, split 0\n");
+}
+
 TEST(of_three_workers_none_is_said_to_have_worked_all_the_time) {
     begin_service(false, 0);
     STORY(service, "A works 0..8000/100\n"

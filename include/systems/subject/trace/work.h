@@ -89,6 +89,8 @@ struct work_lock {
         int64_t held_us;           /* since when it may take the lock for its own */
         bool is_closed;            /* its next line begins another stretch */
         bool after_pause;
+        uint32_t gap_us;  /* between its last two lines; 0 if it was interrupted there */
+        int64_t paced_us; /* since this line, each of its gaps has been like the one before */
     } stretch[NODES_MAX];
 };
 

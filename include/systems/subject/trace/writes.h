@@ -39,6 +39,7 @@ struct write_span {
     uint8_t node;   /* or CLIENT_OUTSIDE */
     bool by_leader; /* clients name it as the leader; otherwise it is just the client's node */
     bool lost;
+    uint32_t bridged_us; /* for split brain, it also counts as writing for so long before from_us */
 };
 
 /* Several nodes claimed to lead, and a write through the client beside one of them cannot have gone
@@ -95,6 +96,8 @@ struct writes {
     } node[CLIENTS_MAX];
     struct node_set read_apart; /* the leaders that were read back each on its own */
     struct write_cost past;     /* of the spans that are no longer kept */
+    struct node_set claimants;  /* the nodes that claim to lead */
+    int64_t claimed_us;         /* when that set last changed */
     int rivalry_count;
     struct write_rivalry rivalry[WRITE_RIVALRIES_MAX]; /* oldest first */
     int span_count;

@@ -4,7 +4,10 @@
  * through a gap between two of its lines if that is no longer than the lock's idle time.  Two
  * copies overlap if one prints within such a gap of the other, which shows with the line that ends
  * the gap.  So a handover is no overlap however quick it is, and a copy that is blocked does not
- * work however firmly it believes that it holds the lock. */
+ * work however firmly it believes that it holds the lock.
+ *
+ * A fault can slow copies down beyond the idle time.  They still overlap if their lines interleave
+ * while each keeps a steady pace of its own. */
 #include "systems/subject/trace/work.h"
 
 #include <string.h>
@@ -58,8 +61,13 @@ uint8_t work_find_lock(const struct work *self, const char *name) {
     return lock;
 }
 
+static int64_t longest_similar_gap_us(int64_t gap_us) {
+    return 2 * gap_us + IDLE_MARGIN_US;
+}
+
 static int64_t idle_us(const struct work *self, const struct work_lock *lock) {
-    return self->given_idle_us > 0 ? self->given_idle_us : 2 * lock->usual_gap_us + IDLE_MARGIN_US;
+    return self->given_idle_us > 0 ? self->given_idle_us
+                                   : longest_similar_gap_us(lock->usual_gap_us);
 }
 
 int64_t work_idle_us(const struct work *self, uint8_t lock) {
@@ -271,11 +279,66 @@ static void begin_stretch(const struct work *self, struct work_lock *lock, uint8
     stretch->is_closed = false;
 }
 
+/* Updates the pace of a copy with its line at t_us. */
+static void track_pace(const struct work *self, struct work_lock *lock, uint8_t node,
+                       int64_t t_us) {
+    struct work_stretch *own = &lock->stretch[node];
+    const struct work_copy *copy = &self->copy[node];
+    const int64_t broken_us =
+        time_max(time_max(copy->resumed_us, copy->started_us), self->fault_us);
+    if (own->is_closed || broken_us >= own->last_us || t_us - own->last_us > UINT32_MAX) {
+        own->gap_us = 0;
+        own->paced_us = t_us;
+        return;
+    }
+
+    const int64_t gap_us = t_us - own->last_us;
+    if (gap_us > longest_similar_gap_us(own->gap_us) ||
+        own->gap_us > longest_similar_gap_us(gap_us))
+        own->paced_us = own->last_us;
+    own->gap_us = (uint32_t)gap_us;
+}
+
+/* Has the copy kept a pace that is slower than the idle time for at least two gaps? */
+static bool has_slow_pace(const struct work *self, const struct work_lock *lock, uint8_t node) {
+    const struct work_stretch *stretch = &lock->stretch[node];
+    return stretch->gap_us > idle_us(self, lock) &&
+           stretch->last_us - stretch->paced_us > stretch->gap_us;
+}
+
+/* Counts the overlaps of a slow copy, which has just printed a line, with other slow ones. */
+static void add_slow_overlaps(struct work *self, struct work_lock *lock, uint8_t node) {
+    const bool takes_turns = work_is_scheduled(self) || (!self->is_election && lock->turns > 0);
+    if (takes_turns || !lock->is_learnt || !has_slow_pace(self, lock, node))
+        return;
+
+    struct work_overlap *overlap = &lock->overlap;
+    for (uint8_t other = 0; other < NODES_MAX; other++) {
+        struct work_stretch *own = &lock->stretch[node], *rival = &lock->stretch[other];
+        if (other == node || !has_slow_pace(self, lock, other) ||
+            rival->last_us < own->last_us - own->gap_us)
+            continue;
+
+        const int64_t from_us = time_max(own->paced_us, rival->paced_us);
+        own->held_us = time_min(own->held_us, own->paced_us);
+        rival->held_us = time_min(rival->held_us, rival->paced_us);
+        if (overlap->number == 0 || overlap->until_us < from_us)
+            begin_overlap(self, lock, node, other, from_us);
+
+        overlap->nodes = set_with(set_with(overlap->nodes, node), other);
+        overlap->is_slow = true;
+        overlap->slow_gap_us = time_max(own->gap_us, rival->gap_us);
+        extend_overlap(self, lock, from_us, rival->last_us);
+        keep_worst(&self->worst, overlap);
+    }
+}
+
 static void on_piece(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
     struct work_stretch *own = &lock->stretch[node];
     for (uint8_t other = 0; other < NODES_MAX && self->groups.has_job; other++)
         lock->stretch[other].is_closed |= other != node;
 
+    track_pace(self, lock, node, t_us);
     if (!goes_on(self, lock, node, t_us)) {
         begin_stretch(self, lock, node, t_us);
     } else {
@@ -288,6 +351,7 @@ static void on_piece(struct work *self, struct work_lock *lock, uint8_t node, in
     }
 
     own->last_us = t_us;
+    add_slow_overlaps(self, lock, node);
     end_gap(self, lock, t_us);
 }
 

@@ -10,6 +10,9 @@
  * SYSTEM_EVENT_SERVED tells the same of each client, whose spans are kept apart from those of the
  * nodes. The pauses that count for a run are those of the outside client, or else of all clients
  * together.
+ *
+ * Split brain is the time in which the spans of two leaders overlap.  Slow writes make spans that
+ * are mere points, so a pause is bridged if the node cannot have lost the leadership during it.
  */
 #include "systems/subject/trace/writes.h"
 
@@ -77,6 +80,22 @@ static bool is_split(const struct writes *self, const struct write_rivalry *riva
     return leaders_are_several(leaders_of_sides(&rivalry->sides, set_and(leaders, rivalry->nodes)));
 }
 
+/* Returns the nodes that write as leaders at t_us, and lowers *next_us to the start of the next
+ * bridged pause. */
+static struct node_set leaders_at(const struct writes *self, const struct write_rivalry *rivalry,
+                                  int64_t t_us, int64_t *next_us) {
+    struct node_set leaders = SET_EMPTY;
+    for (const struct write_span *span = self->span; span < self->span + self->span_count; span++) {
+        const int64_t from_us = span->from_us - span->bridged_us;
+        if (from_us > t_us)
+            *next_us = time_min(*next_us, from_us);
+        else if (t_us <= span->until_us && (span->by_leader || set_has(rivalry->nodes, span->node)))
+            leaders = set_with(leaders, span->node);
+    }
+
+    return leaders;
+}
+
 /* Advances the cost to until_us.  It walks from one edge of a span to the next, since the same
  * nodes write between two edges.  A pause is counted once it is over, and so is time in which
  * two leaders acknowledged writes.  The listener hears of the run's pauses only. */
@@ -87,9 +106,11 @@ static void count_until(const struct writes *self, uint8_t client, int64_t until
     const int span_count = of_all ? self->span_count : self->client_span_count;
 
     while (cost->until_us < until_us) {
-        struct node_set writers = SET_EMPTY, leaders = SET_EMPTY, losers = SET_EMPTY;
+        struct node_set writers = SET_EMPTY, losers = SET_EMPTY;
         int64_t next_us = until_us;
         const struct write_rivalry *rivalry = rivalry_at(self, cost->until_us, &next_us);
+        const struct node_set leaders =
+            of_all ? leaders_at(self, rivalry, cost->until_us, &next_us) : SET_EMPTY;
 
         /* Find the spans that cover cost->until_us, and the next edge after it. */
         for (int i = 0; i < span_count; i++) {
@@ -106,8 +127,6 @@ static void count_until(const struct writes *self, uint8_t client, int64_t until
                 losers = set_with(losers, span->node);
             else
                 writers = set_with(writers, span->node);
-            if (span->by_leader || set_has(rivalry->nodes, span->node))
-                leaders = set_with(leaders, span->node);
         }
 
         if (is_split(self, rivalry, leaders)) {
@@ -237,7 +256,7 @@ static struct write_span span_of(const struct event *event) {
                           : system_event_kind(event) == SYSTEM_EVENT_LOST;
     return (struct write_span){ event->span_from_us, event->span_until_us,
                                 client_of_node(event->node),
-                                own->by_leader && event->node < NODES_MAX, lost };
+                                own->by_leader && event->node < NODES_MAX, .lost = lost };
 }
 
 static struct write_lack lack_of(const struct event *event) {
@@ -285,6 +304,36 @@ static void add_span(struct writes *self, struct write_span *spans, int *count, 
 
     sum_up_past(self, oldest->until_us + 1);
     *oldest = added;
+}
+
+/* Returns the time of the last fault, repair, or change among the nodes that claim to lead. */
+static int64_t last_change_us(const struct writes *self) {
+    const int64_t changed_us = time_max(self->faulted_us, self->claimed_us);
+    if (self->rivalry_count == 0)
+        return changed_us;
+
+    const struct write_rivalry *last = &self->rivalry[self->rivalry_count - 1];
+    return time_max(changed_us, last->until_us == TIME_NEVER ? last->from_us : last->until_us);
+}
+
+/* Returns bridged_us for a new span.  It reaches back to the node's previous write, unless a change
+ * lies in between: then this may be a failback, or an answer that a fault has delayed.
+ *
+ * A node that does not claim to lead needs two earlier spans.  Roles are polled, so its first span
+ * may be the end of one term, and its second the start of the next. */
+static uint32_t bridge_us(const struct writes *self, const struct write_span *added) {
+    int64_t last_us = TIME_PAST, second_last_us = TIME_PAST;
+    for (const struct write_span *span = self->span; span < self->span + self->span_count; span++) {
+        if (span->node != added->node || span->by_leader != added->by_leader || span->lost)
+            continue;
+        second_last_us = time_max(second_last_us, time_min(last_us, span->until_us));
+        last_us = time_max(last_us, span->until_us);
+    }
+
+    const int64_t from_us = set_has(self->claimants, added->node) ? last_us : second_last_us;
+    if (added->lost || from_us <= last_change_us(self) || from_us > added->from_us)
+        return 0;
+    return (uint32_t)time_min(added->from_us - from_us, UINT32_MAX);
 }
 
 /* Folds a SYSTEM_EVENT_SERVED. */
@@ -341,15 +390,17 @@ void writes_event(struct writes *self, const struct event *event) {
         return;
 
     struct node_writes *node = &self->node[client_of_node(event->node)];
-    add_span(self, self->span, &self->span_count, WRITE_SPANS_MAX, span_of(event));
+    struct write_span span = span_of(event);
+    span.bridged_us = bridge_us(self, &span);
+    add_span(self, self->span, &self->span_count, WRITE_SPANS_MAX, span);
     if (kind == SYSTEM_EVENT_ACKNOWLEDGED) {
         self->acknowledged += own->write_count;
         node->acknowledged += own->write_count;
         self->last_us = time_max(self->last_us, event->span_until_us);
     } else {
         if (node->lost == 0)
-            node->lost_span = span_of(event);
-        widen(&node->lost_span, span_of(event));
+            node->lost_span = span;
+        widen(&node->lost_span, span);
         self->lost += own->write_count;
         node->lost += own->write_count;
     }
@@ -381,14 +432,15 @@ bool writes_show_two_leaders(const struct writes *self, const struct event *even
     return leaders_are_several(out->nodes);
 }
 
-/* Have several nodes of the rivalry acknowledged writes in it shortly before t_us? */
+/* Are several nodes of the rivalry still acknowledging writes at t_us, each at its own rate? */
 static bool rivals_write(const struct writes *self, const struct write_rivalry *rivalry,
                          int64_t t_us) {
-    const int64_t from_us = time_max(rivalry->from_us, t_us - WRITES_LAG_US);
     struct node_set writers = SET_EMPTY;
-    for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (set_has(rivalry->nodes, i) && writes_fate(self, i, from_us, t_us) != WRITES_NONE)
-            writers = set_with(writers, i);
+    for (const struct write_span *span = self->span; span < self->span + self->span_count; span++) {
+        const int64_t recent_us = t_us - WRITES_LAG_US - span->bridged_us;
+        if (set_has(rivalry->nodes, span->node) &&
+            span->until_us >= time_max(rivalry->from_us, recent_us))
+            writers = set_with(writers, span->node);
     }
 
     return leaders_are_several(writers);
@@ -404,7 +456,15 @@ static void add_rivalry(struct writes *self, struct write_rivalry added) {
     self->rivalry[self->rivalry_count++] = added;
 }
 
+static void set_claimants(struct writes *self, int64_t t_us, struct node_set claimants) {
+    if (!set_equal(self->claimants, claimants))
+        self->claimed_us = t_us;
+    self->claimants = claimants;
+}
+
 void writes_claim(struct writes *self, int64_t t_us, struct node_set claimants, bool are_apart) {
+    set_claimants(self, t_us, claimants);
+
     /* A rivalry begins only while a partition separates the claimants, because a stale leader that
      * reaches the real one may pass its client's writes on.  It outlasts the partition if they were
      * both acknowledging writes. */
@@ -422,6 +482,8 @@ void writes_claim(struct writes *self, int64_t t_us, struct node_set claimants, 
 
 void writes_divide(struct writes *self, int64_t t_us, struct node_set primaries,
                    struct sides sides) {
+    set_claimants(self, t_us, primaries);
+
     struct write_rivalry *last =
         &self->rivalry[self->rivalry_count > 0 ? self->rivalry_count - 1 : 0];
     if (self->rivalry_count > 0 && last->until_us == TIME_NEVER) {
