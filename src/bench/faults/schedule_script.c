@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "bench/faults/schedule.h"
+#include "core/base/node.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -131,9 +132,11 @@ void schedule_script_write(const struct schedule *schedule, const struct trace_h
     out->last_step = self.count;
 
     /* What faults have done to the nodes that wait shows only when their turn comes. */
-    if (header_must_fail_over(header)) {
+    if (set_count(header_copies(header)) > 1) {
         put(&self, 1, "crash leader");
         put_expectation(&self, 0, "leader in others");
+        if (header_limits_losses(header))
+            put_expectation(&self, 0, "writes");
         put(&self, TENTHS_PER_P / 2, "end");
     }
 

@@ -13,7 +13,7 @@ struct schedule_script {
     char text[SCHEDULE_SCRIPT_BYTES];
     int count;                        /* of all statements */
     int strikes[SCHEDULE_FAULTS_MAX]; /* the statement with which each fault begins */
-    int last_step; /* that which crashes the holder of a service's lock at the end; else `count` */
+    int last_step;                    /* that which crashes the leader at the end; else `count` */
 };
 
 /* After each episode the cluster must recover within --recover, or else the run's patience. */

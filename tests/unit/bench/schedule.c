@@ -236,6 +236,7 @@ TEST(an_episode_repairs_all_its_faults_before_it_expects_anything) {
                                      "+0s    wait nothing lost\n"
                                      "+0.1P  crash leader\n"
                                      "+0s    expect leader in others within 60s\n"
+                                     "+0s    expect writes within 60s\n"
                                      "+0.5P  end\n");
 }
 
