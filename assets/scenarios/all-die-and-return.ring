@@ -15,3 +15,5 @@ say vote timeout. Then they elect a leader in a new term.
 +0s  expect agreement within 20P
 +0s  built-in expect term leader >= 2 within 20P
 +0s  built-in expect stable for 1P
+
+requires outage-recovery

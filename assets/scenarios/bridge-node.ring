@@ -20,3 +20,4 @@ demands that a leader whom all nodes follow stays, even if another has priority.
 +0s  expect stable for 1P
 
 suits elections that are meant to have no split brain in a partition
+requires one-leader quorum equal-voters no-preemption partition-recovery

@@ -76,3 +76,5 @@ say To try your node: ringleader run --engine sim build-raft -- python3 node.py
 +0s  kill all
 +100ms revive all
 +0s  expect agreement within 5s
+
+requires node-protocol

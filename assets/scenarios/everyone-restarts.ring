@@ -39,3 +39,4 @@ demands that a leader whom all nodes follow stays, even if another has priority.
 +0s  expect stable for 1s
 
 suits elections that are meant to have no split brain in a partition
+requires quorum no-preemption crash-recovery partition-recovery

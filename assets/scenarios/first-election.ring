@@ -49,3 +49,5 @@ say and return to the lesson afterwards (press Enter).
 say Next: the number after "term", which has gone from 1 to 2.
 demands that the two nodes that are left agree on a leader.
 +0s  expect agreement within 20P
+
+requires one-leader

@@ -21,3 +21,5 @@ demands that the leader stays when a follower has restarted.
 +0s    expect stable for 2P
 
 +0s    expect agreement within 20P
+
+requires one-leader no-preemption crash-recovery

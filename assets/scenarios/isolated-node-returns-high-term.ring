@@ -19,3 +19,4 @@ demands pre-vote, which Raft's basic election does not have.
 +0s  expect agreement within 20P
 
 suits elections that are meant to have no split brain in a partition
+requires one-leader quorum no-preemption partition-recovery

@@ -21,3 +21,5 @@ demands with priority, as in the bully algorithm, rightly does.
 
 say No. The alphabet only decides between candidates. It never removes a working
 say leader.
+
+requires one-leader no-preemption crash-recovery

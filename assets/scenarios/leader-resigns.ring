@@ -21,3 +21,5 @@ say After a crash, the others must wait for a timeout, because the leader might
 say only be slow. A leader that resigns before it stops saves them that wait.
 +0s  revive all
 +0s  expect agreement within 20P
+
+requires node-protocol

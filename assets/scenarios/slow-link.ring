@@ -17,3 +17,4 @@ demands that a leader whom all nodes follow stays, even if another has priority.
 +0s  expect stable for 1P
 
 suits elections that are meant to have no split brain when messages are late
+requires one-leader quorum equal-voters no-preemption

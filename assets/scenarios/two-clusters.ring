@@ -63,3 +63,4 @@ say Clients can wait for downtime to end, but lost writes do not come back.
 say Next: how a node notices that the leader has failed.
 
 suits elections that are meant to have no split brain in a partition
+requires one-leader quorum no-preemption partition-recovery

@@ -10,3 +10,5 @@ timeouts short
 +20s heal
 +0s  expect ready within 5m
 +0s  expect no stale reads
+
+requires one-leader quorum partition-recovery

@@ -5,8 +5,10 @@
 # split brain.  There is no fencing, and quorum alone does not prevent this.
 
 timeouts short
-0s   resign A
-+0s  expect leader B within 30s
+0s   resign leader
++0s  expect leader in others within 30s
 +5s  cut B C
 +30s heal
 +10s expect agreement within 30s
+
+requires one-leader quorum partition-recovery

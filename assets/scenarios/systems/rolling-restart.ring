@@ -10,3 +10,5 @@ for each X
 +0s  expect writes within 20P
 done
 +0s  expect nothing lost
+
+requires crash-recovery

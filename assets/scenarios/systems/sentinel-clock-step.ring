@@ -10,3 +10,5 @@ timeouts short
 +5s  kill leader
 +0s  expect leader within 15s
 +0s  expect leader within 10m
+
+requires one-leader

@@ -8,3 +8,5 @@ timeouts short
 +0s  expect leader in others within 4P
 +0s  expect ready within 20P
 +0s  expect nothing lost
+
+requires one-leader

@@ -16,6 +16,7 @@
 #include "core/base/reader.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "core/scenario/requirement.h"
 #include "core/scenario/setting.h"
 #include "core/scenario/statement.h"
 #include "core/trace/event.h"
@@ -74,6 +75,7 @@ struct scenario {
     uint32_t program_column;                     /* of the name after `program` */
     uint32_t beside_line, beside_column;         /* of the text after `beside`; 0: none */
     char beside[BESIDE_BYTES];
+    uint32_t requires_line[REQUIREMENT_COUNT]; /* where each is required; 0: it is not */
     int demand_count;
     struct demand demand[DEMANDS_MAX];
     int count;

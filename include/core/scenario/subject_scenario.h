@@ -13,6 +13,7 @@
 #include "core/base/text.h"
 #include "core/scenario/completion.h"
 #include "core/scenario/condition.h"
+#include "core/scenario/requirement.h"
 #include "core/scenario/statement.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
@@ -118,6 +119,8 @@ struct subject_scenario {
     /* Checks a statement that passes all of the above against the setup of one run. */
     bool (*suits)(const struct statement *statement, const struct trace_header *run,
                   struct statement_error *error);
+    /* Returns why a run does not meet a requirement (static storage), or NULL if it may. */
+    const char *(*why_unmet)(enum requirement requirement, const struct trace_header *run);
     /* Offers the words that depend on that setup, after completion_find() for a statement. */
     void (*complete)(struct completion_words *words, const struct trace_header *run,
                      const char *text, size_t cursor);

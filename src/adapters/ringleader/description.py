@@ -103,6 +103,8 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "kinds": " ".join(_kinds(system)),
         "voters": " ".join(system.voters),
         "leaders": system.has_many_leaders and "many",
+        "quorum": system.quorum_kind,
+        "preempts": system.preempts,
         "durable-terms": not system.has_durable_terms and "no",
         "failover": system.defines("failover_s") and _whole_seconds(system.failover_s()),
         "failover-retry": system.retry_s() and _whole_seconds(system.retry_s()),

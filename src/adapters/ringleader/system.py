@@ -86,6 +86,8 @@ class System(ABC):
     proxy: Proxy | None = None  # what a node of the kind `proxy` runs
     voters: Sequence[str] = ()  # if not all nodes vote
     has_many_leaders = False
+    quorum_kind = "majority"  # whose consent a leader needs; or "store", or "none"
+    preempts = False  # a preferred node takes the leadership back when it returns
     has_durable_terms = True  # a Role's term never falls, and has one leader
     overlap_s: float = 0  # how long two leaders may overlap, if that is to be limited
     has_short_timeouts = True  # it heeds `node.SHORT`

@@ -10,12 +10,20 @@
 #include "core/base/text.h"
 #include "core/election/timers.h"
 #include "core/scenario/condition.h"
+#include "core/scenario/requirement.h"
 #include "core/scenario/setting.h"
 #include "core/scenario/statement.h"
+#include "core/scenario/subject_scenario.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/subject.h"
+
+static const char *const requirement_words[] = {
+#define X(symbol, word) word,
+    REQUIREMENTS(X)
+#undef X
+};
 
 struct errors {
     struct statement_error *data;
@@ -50,7 +58,7 @@ static bool begins_with_time(const struct reader *in) {
 
 /* Is the line one that is played, rather than a setting or a text about the scenario? */
 static bool is_timed(const struct reader *in, const struct scenario *so_far) {
-    static const char *const before_text[] = { "beside", "demands", "needs", "suits" };
+    static const char *const before_text[] = { "beside", "demands", "needs", "requires", "suits" };
     for (size_t i = 0; i < COUNT_OF(before_text); i++) {
         if (reader_is(in, before_text[i]))
             return false;
@@ -124,13 +132,27 @@ static bool read_header(struct reader *in, uint32_t line, struct scenario *out) 
     return reader_text(in, out->beside, sizeof out->beside);
 }
 
-/* Reads a line that is not timed: `demands`, `needs`,
+/* Reads the words after `requires`. */
+static bool read_requirements(struct reader *in, uint32_t line, struct scenario *out) {
+    do {
+        const int requirement = reader_choice(in, requirement_words, REQUIREMENT_COUNT);
+        if (requirement < 0)
+            return false;
+        out->requires_line[requirement] = line;
+    } while (reader_more(in));
+
+    return true;
+}
+
+/* Reads a line that is not timed: `demands`, `requires`, `needs`,
  * `suits`, or a line of the header.  `late` says that a timed line has come before it, which only
  * the header forbids.  `needs` says what the scenario needs of the built-in election, and `suits`
  * which programs it is meant for. */
 static bool read_untimed(struct reader *in, uint32_t line, bool late, struct scenario *out) {
     if (reader_is(in, "demands"))
         return read_demand(in, line, out);
+    if (take(in, "requires"))
+        return read_requirements(in, line, out);
     if (reader_word(in, "needs")) {
         out->needs_line = line;
         return reader_text(in, out->needs, sizeof out->needs);
@@ -459,6 +481,17 @@ static uint8_t count_named_nodes(const struct scenario *self) {
     return count;
 }
 
+static void check_requirements(const struct scenario *self, const struct trace_header *run,
+                               struct errors *errors) {
+    const struct subject_scenario *own = subject_scenario_of(run->subject);
+    for (enum requirement i = 0; i < REQUIREMENT_COUNT && own->why_unmet != NULL; i++) {
+        const char *reason = self->requires_line[i] > 0 ? own->why_unmet(i, run) : NULL;
+        if (reason != NULL)
+            add_error(errors, self->requires_line[i], 1,
+                      text_temp("requires %s, but %s", requirement_words[i], reason));
+    }
+}
+
 int scenario_suits(const struct scenario *self, const struct trace_header *run,
                    struct statement_error *errors_out, int max) {
     struct errors errors = { .data = errors_out, .max = max };
@@ -468,6 +501,10 @@ int scenario_suits(const struct scenario *self, const struct trace_header *run,
                   text_temp("needs %s; the nodes run programs", self->needs));
         return errors.count;
     }
+
+    check_requirements(self, run, &errors);
+    if (errors.count > 0)
+        return errors.count;
 
     /* The file is right in itself, but the command line has asked for fewer nodes. */
     const uint8_t named = count_named_nodes(self);

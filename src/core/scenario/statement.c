@@ -72,6 +72,7 @@ const char *const statement_context_help[][2] = {
     { "repeat N", "the lines up to `done` are played N times" },
     { "built-in STATEMENT", "this line applies only to the built-in election" },
     { "needs WHAT", "the scenario needs this feature of the built-in election" },
+    { "requires WORD...", "a real system or service that lacks one of these is rejected (help scenarios)" },
     { "suits WHOM", "the programs that it is meant for; shown when one fails" },
     { "demands TEXT", "what the `expect` lines below it ask beyond a correct election" },
     { "program NAME", "header: the nodes run this program of the gallery (list nodes)" },

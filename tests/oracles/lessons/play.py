@@ -82,7 +82,7 @@ def pages(name):
         says = line.startswith("say ")
         if says:
             found[-1][0] += line[4:] + " "
-        elif line and found and not re.match("needs|suits|demands", line):
+        elif line and found and not re.match("needs|requires|suits|demands", line):
             found[-1][1].append(re.sub(r"^\+0s +(built-in )?", "", line))
     return found
 

@@ -44,6 +44,9 @@ struct failure_detector {
     char setting[NAME_BYTES]; /* "down-after-milliseconds" */
 };
 
+/* Whose consent a node needs to lead. */
+enum system_quorum { SYSTEM_QUORUM_MAJORITY, SYSTEM_QUORUM_STORE, SYSTEM_QUORUM_NONE };
+
 struct system_setup {
     char system[NAME_BYTES];          /* "Redis 7.0.15"; "" for the user's own system */
     char title[NAME_BYTES];           /* "Redis with Sentinel"; "" for the user's own system */
@@ -91,7 +94,6 @@ struct system_setup {
     /* Not in the trace; "" and 0 mean the system's own. */
     char store[PROGRAM_BYTES]; /* a service's: a name or a file with its options */
     char state[PROGRAM_BYTES], client[PROGRAM_BYTES]; /* for a shell */
-    bool is_built_in;                                 /* its file is */
     bool tells_settings;                              /* its file has the verb `settings` */
     char outside_client[4], lookup[4];                /* "yes" or "no" */
     int64_t failover_us;                              /* how long a failover takes, P */
@@ -103,6 +105,8 @@ struct system_setup {
     char preparations[ACTION_LIST_BYTES], procedures[ACTION_LIST_BYTES];
     bool moves_first_leader; /* if the first member leads, a switchover is part of the start */
     char log_folder[LOG_FOLDER_BYTES]; /* keeps the nodes' logs; absolute or "" */
+    enum system_quorum quorum;
+    bool preempts; /* a preferred node takes the leadership back when it returns */
 };
 OWN_FITS(struct system_setup, struct programs);
 
@@ -118,12 +122,6 @@ bool programs_are_service(const struct programs *programs);
 bool programs_print_work(const struct programs *programs);
 /* Is it the user's own system, which has no file that describes it? */
 bool header_is_own_system(const struct trace_header *header);
-/* Must `survey` and `test` see another node take over from a leader that is down?  Only a built-in
- * system is known to have an election at all. */
-bool header_must_fail_over(const struct trace_header *header);
-/* Does each row of a survey end with a crash of the leader for that?  It does where no client shows
- * whether the other nodes are still of any use. */
-bool header_has_last_step(const struct trace_header *header);
 
 /* The nodes of a service's store; none for a real system. */
 struct node_set header_store(const struct trace_header *header);

@@ -118,6 +118,7 @@ class Keepalived(MovingAddress):
     title = "keepalived"
     install = "sudo apt install keepalived libuid-wrapper python3"
     config_names = ("keepalived.conf",)
+    quorum_kind = "none"
     manager_pattern = "--dont-fork"
     remedies = Remedies(
         downtime="for a quicker failover, see `advert_int`",
@@ -140,6 +141,9 @@ class Keepalived(MovingAddress):
         self._apply_command_line()
         self.globals.set("vrrp_notify_fifo", STATE_CHANGES)
         self.globals.set("script_user", "root")
+
+        # keepalived ignores `nopreempt` in an instance that starts as the master.
+        self.preempts = not self.instance.all("nopreempt") or self.instance.get("state") == "MASTER"
 
     def _rank_below_first(self, file: ConfigFile) -> None:
         """Makes the file of a further node from that of the first."""

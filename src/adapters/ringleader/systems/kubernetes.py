@@ -148,6 +148,7 @@ class Kubernetes(System):
     config_names = ("kube-scheduler.yaml", "scheduler-config.yaml")
     nodes = minimum_nodes = 4
     store_nodes = "1"
+    quorum_kind = "store"
     overlap_s = 1
     has_durable_terms = False  # the Lease's count fences no former holder
     ports = {API_PORT: "tls"}

@@ -3,6 +3,7 @@
 
 #include <stddef.h>
 
+#include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
@@ -207,6 +208,54 @@ static bool suits_service(const struct statement *statement, const struct trace_
     return suits_system(statement, run, error);
 }
 
+/* ---- the requirements of a scenario ---- */
+
+static bool needs_operator(const struct system_setup *setup, const char *fault) {
+    return action_for_fault(setup->procedures, fault).data[0] != '\0';
+}
+
+static bool has_equal_voters(const struct trace_header *run) {
+    const struct node_set voters = run->programs.voters;
+    return system_setup(run)->quorum != SYSTEM_QUORUM_STORE &&
+           set_is_empty(kinds_non_members(&run->programs.kinds)) &&
+           (set_is_empty(voters) || set_count(voters) == run->elect.nodes);
+}
+
+static const char *why_unmet(enum requirement requirement, const struct trace_header *run) {
+    /* For a service, the setup describes its store, whose election is not under test. */
+    const struct system_setup *setup = system_setup(run);
+    const bool is_service = programs_are_service(&run->programs);
+    const struct {
+        enum requirement requirement;
+        bool applies;
+        const char *reason;
+    } obstacles[] = {
+        { REQUIRES_NODE_PROTOCOL, true, "real servers do not speak it, and have their own timing" },
+        { REQUIRES_ONE_LEADER, programs_have_many_leaders(&run->programs),
+          "several members of this system lead at once" },
+        { REQUIRES_QUORUM, !is_service && setup->quorum == SYSTEM_QUORUM_NONE,
+          "this system gives each side of a partition a leader" },
+        { REQUIRES_EQUAL_VOTERS, is_service || !has_equal_voters(run),
+          "not every node of this cluster can both vote and lead" },
+        { REQUIRES_NO_PREEMPTION, !is_service && setup->preempts,
+          "this system's preferred node takes the leadership back" },
+        { REQUIRES_NO_PREEMPTION, header_is_scheduled(run), "any copy may run the next job" },
+        { REQUIRES_CRASH_RECOVERY, !is_service && needs_operator(setup, "kill"),
+          "this system needs an operator to bring a stopped leader back" },
+        { REQUIRES_PARTITION_RECOVERY, !is_service && needs_operator(setup, "partition"),
+          "this system needs an operator after a partition" },
+        { REQUIRES_OUTAGE_RECOVERY, needs_operator(setup, "kill-all"),
+          "this system needs an operator once all nodes have been down" },
+    };
+
+    for (size_t i = 0; i < COUNT_OF(obstacles); i++) {
+        if (obstacles[i].requirement == requirement && obstacles[i].applies)
+            return obstacles[i].reason;
+    }
+
+    return NULL;
+}
+
 /* ---- answers ---- */
 
 static struct node_set answering(const struct command *command, const struct state *state) {
@@ -274,6 +323,7 @@ const struct subject_scenario system_scenario = {
     .faults = sandbox_faults,
     .refusal = FOR_SYSTEMS,
     .suits = suits_system,
+    .why_unmet = why_unmet,
     .complete = complete_action,
     .answering = answering,
     .is_answer = is_answer,
@@ -300,9 +350,10 @@ const struct subject_scenario service_scenario = {
     .faults = sandbox_faults,
     .refusal = FOR_SYSTEMS,
     .suits = suits_service,
-.complete = complete_action,
-.answering = answering,
-.is_answer = is_answer,
+    .why_unmet = why_unmet,
+    .complete = complete_action,
+    .answering = answering,
+    .is_answer = is_answer,
     .begin_watch = system_begin_watch,
     .meter = workload_meter,
 };

@@ -70,13 +70,52 @@ static bool steps_clock(const struct scenario *scenario) {
     return false;
 }
 
+/* Returns the options for the row of a survey that is most like the scenario's first fault. */
+static const char *similar_survey(const struct run_draft *draft) {
+    const bool is_service = programs_are_service(&draft->settings.programs);
+    const bool can_resign = action_is_listed(system_setup(&draft->settings)->actions, VERB_RESIGN);
+
+    for (int i = 0; i < draft->scenario->count; i++) {
+        const struct statement *statement = &draft->scenario->line[i].statement;
+        const enum command_kind kind = statement->command.kind;
+        if (statement->kind != STATEMENT_COMMAND && statement->kind != STATEMENT_ASK)
+            continue;
+
+        if (kind == COMMAND_KILL)
+            return !is_service && who_uses(&statement->words, 1u << WHO_ALL) ? " --only kill-all"
+                                                                             : " --only kill";
+        if (kind == COMMAND_PARTITION || kind == COMMAND_ISOLATE)
+            return " --only partition";
+        if (kind == COMMAND_RESIGN && can_resign && !is_service)
+            return " --only switchover";
+    }
+
+    return "";
+}
+
+/* Says what to run instead, if the scenario that has been rejected is one of ours. */
+static void suggest_survey(const struct run_draft *draft) {
+    const struct scenario *scenario = draft->scenario;
+    if (scenario == NULL ||
+        (!scenario->is_built_in && catalog_scenario(draft->diagnostics->source) == NULL))
+        return;
+
+    const struct builtin *system = system_find(draft->settings.programs.command);
+    diagnostics_add(draft->diagnostics, EXIT_USAGE, 0, 0,
+                    text_temp("instead, run `ringleader survey%s%s` with the same options",
+                              system != NULL ? text_temp(" %s", system->name) : "",
+                              similar_survey(draft)));
+}
+
 /* Adds an error if this machine cannot do to a real system what the scenario or a setting asks. */
 static void check_machine(const struct run_draft *draft) {
     const struct settings *all = &draft->settings;
     const struct scenario *scenario = draft->scenario;
     struct diagnostics *diagnostics = draft->diagnostics;
-    if (diagnostics->exit != EXIT_HOLDS)
+    if (diagnostics->exit != EXIT_HOLDS) {
+        suggest_survey(draft);
         return; /* the probes take time */
+    }
 
     const struct scenario_line *line = NULL;
     struct err_info info;
@@ -133,6 +172,10 @@ static void complete_system(struct run_draft *draft) {
     else
         diagnostics_add(draft->diagnostics, err_exit_code(err), draft->settings.line[blamed], 1,
                         info.text);
+
+    /* The scenario itself has asked for the simulator. */
+    if (draft->settings.engine == ENGINE_SIM && draft->settings.line[SETTING_ENGINE] > 0)
+        suggest_survey(draft);
 }
 
 static enum err dry_run(const struct trace_header *header, struct text *remark,

@@ -59,15 +59,15 @@ struct head_value system_file_value(const struct system_file *file, const char *
 void system_file_warn_of_keys(const struct system_file *file) {
     /* This cannot be an error, because it may be just a comment. */
     static const char *const keys[] = {
-        "install",       "nodes",           "minimum-nodes",    "voters",
-        "failover",      "overlap",         "timeouts",         "client",
-        "ports",         "store-nodes",     "variables",        "cluster-variables",
-        "actions",       "manager",         "server",           "once",
-        "user",          "kinds",           "leaders",          "outside-client",
-        "lookup",        "optional-target", "required-target",  "config",
-        "settings",      "check-options",   "client-timeout",   "stores-data",
-        "durable-terms", "detector",        "detector-timeout", "replica",
-        "failover-retry"
+        "install",        "nodes",           "minimum-nodes",    "voters",
+        "failover",       "overlap",         "timeouts",         "client",
+        "ports",          "store-nodes",     "variables",        "cluster-variables",
+        "actions",        "manager",         "server",           "once",
+        "user",           "kinds",           "leaders",          "outside-client",
+        "lookup",         "optional-target", "required-target",  "config",
+        "settings",       "check-options",   "client-timeout",   "stores-data",
+        "durable-terms",  "detector",        "detector-timeout", "replica",
+        "failover-retry", "quorum",          "preempts"
     };
     static bool has_warned;
     if (has_warned || file->is_class)
@@ -468,7 +468,6 @@ enum err system_file_version(const struct system_file *file, struct programs *pr
         struct text version = text_in(setup->system, sizeof setup->system);
         text_add_n(&version, line, strcspn(line, "\n"));
         text_copy(setup->title, sizeof setup->title, system_file_value(file, "system").data);
-        setup->is_built_in = file->builtin != NULL;
         take_configuration(file, setup);
         if (!programs_are_service(programs))
             take_remedies(file, setup);

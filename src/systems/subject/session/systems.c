@@ -347,6 +347,24 @@ static void read_detector(const struct system_file *file, struct failure_detecto
     text_copy(out->setting, sizeof out->setting, setting.data);
 }
 
+/* Reads how the system elects, which decides the scenarios that fit it. */
+static enum err read_election(const struct system_file *file, struct system_setup *setup,
+                              struct err_info *info) {
+    const struct head_value quorum = system_file_value(file, "quorum");
+    setup->preempts = text_equal(system_file_value(file, "preempts").data, "yes");
+    if (quorum.data[0] == '\0' || text_equal(quorum.data, "majority"))
+        setup->quorum = SYSTEM_QUORUM_MAJORITY;
+    else if (text_equal(quorum.data, "store"))
+        setup->quorum = SYSTEM_QUORUM_STORE;
+    else if (text_equal(quorum.data, "none"))
+        setup->quorum = SYSTEM_QUORUM_NONE;
+    else
+        return err_describe(info, ERR_USAGE, "%s: `# quorum: %s`: expected majority, store or none",
+                            system_file_value(file, "system").data, quorum.data);
+
+    return ERR_NONE;
+}
+
 /* Decides on the timeouts, and reads what the file says for them into *own. */
 static enum err read_defaults(const struct system_file *file, struct system_setup *setup,
                               struct settings *own, struct err_info *info) {
@@ -423,6 +441,8 @@ enum err systems_complete(struct settings *settings, enum setting *blamed, struc
     programs->lacks_durable_terms =
         text_equal(system_file_value(&file, "durable-terms").data, "no");
     err = system_verbs_read(&file, programs, info);
+    if (err == ERR_NONE)
+        err = read_election(&file, system_setup(settings), info);
     if (err == ERR_NONE)
         err = read_defaults(&file, system_setup(settings), &own, info);
     if (err == ERR_NONE)

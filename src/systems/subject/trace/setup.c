@@ -24,29 +24,6 @@ bool header_is_own_system(const struct trace_header *header) {
     return !programs_are_service(&header->programs) && system_setup(header)->system[0] == '\0';
 }
 
-bool header_must_fail_over(const struct trace_header *header) {
-    const struct system_setup *setup = system_setup(header);
-    if (programs_are_service(&header->programs))
-        return header->elect.nodes - setup->store_nodes > 1;
-
-    const struct node_set given = header->programs.voters;
-    const struct node_set members =
-        set_minus(set_all(header->elect.nodes), kinds_non_members(&header->programs.kinds));
-
-    /* One of two voters is no majority, and rightly does not take over. */
-    return !setup->is_built_in && set_count(set_is_empty(given) ? members : given) > 2 &&
-           !header_has_many_primaries(header);
-}
-
-bool header_has_last_step(const struct trace_header *header) {
-    const struct system_setup *setup = system_setup(header);
-    if (programs_are_service(&header->programs))
-        return header_must_fail_over(header);
-
-    return header_is_own_system(header) && header_must_fail_over(header) && !setup->has_clients &&
-           !setup->has_app;
-}
-
 struct node_set header_store(const struct trace_header *header) {
     return set_minus(set_all(header->elect.nodes), header_copies(header));
 }

@@ -1,0 +1,20 @@
+/* What a scenario can require of a real system or a service, with the line `requires WORD...`. */
+#pragma once
+
+/* symbol, word */
+#define REQUIREMENTS(X)                                                                            \
+    X(NODE_PROTOCOL, "node-protocol")                                                              \
+    X(ONE_LEADER, "one-leader")                                                                    \
+    X(QUORUM, "quorum")                                                                            \
+    X(EQUAL_VOTERS, "equal-voters")                                                                \
+    X(NO_PREEMPTION, "no-preemption")                                                              \
+    X(CRASH_RECOVERY, "crash-recovery")                                                            \
+    X(PARTITION_RECOVERY, "partition-recovery")                                                    \
+    X(OUTAGE_RECOVERY, "outage-recovery")
+
+enum requirement {
+#define X(symbol, word) REQUIRES_##symbol,
+    REQUIREMENTS(X)
+#undef X
+    REQUIREMENT_COUNT
+};
