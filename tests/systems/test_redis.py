@@ -216,7 +216,7 @@ def test_a_switchover_loses_writes_and_needs_a_sentinel(cli):
         +0s call resign leader
         +0s expect writes within 60s
         +0s crash-server follower
-        +2s expect ready within 60s
+        +2s expect role follower follower within 60s
         +0s revive all
     """
     switchover = cli.read("assets/scenarios/systems/sentinel-switchover.ring")

@@ -157,7 +157,7 @@ class System(ABC):
 
     def retry_s(self) -> float:
         """Returns how long the system waits after a failed attempt to fail over, such as a split
-        vote, if that is much longer than failover_s(). Deadlines allow for one such wait."""
+        vote. Deadlines are extended by up to this much while a node has the role `backoff`."""
         return 0
 
     def variables(self) -> Mapping[str, str]:

@@ -138,6 +138,7 @@ static int64_t excused_us(const struct row_step *self, const struct phase_eviden
 static int64_t deadline_us(const struct row_step *self, const struct phase_evidence *phase,
                            int64_t from_us) {
     return from_us + phase->timeout_us +
+           health_backoff_extension_us(self->state, &self->monitor->header, from_us) +
            time_min(excused_us(self, phase), MAX_EXTENSIONS * phase->timeout_us);
 }
 

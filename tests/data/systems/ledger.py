@@ -71,7 +71,7 @@ def ask(request):
 if verb == "start":
     time.sleep(1e6) if kind == "proxy" else serve()
 while verb == "state":
-    print(ask("state -") or "unknown" if kind == "member" else "up")
+    print(ask("state -") or "unknown" if kind == "member" else kind)
     time.sleep(0.2)
 if verb == "read":
     numbers = int(ask("read -"), 16)

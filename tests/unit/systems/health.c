@@ -142,6 +142,18 @@ TEST(a_guessed_deadline_is_inconclusive_but_the_users_is_not) {
     }
 }
 
+TEST(only_a_visible_backoff_extends_the_deadline_and_only_once) {
+    for (int backs_off = 0; backs_off <= 1; backs_off++) {
+        begin();
+        system_setup(&monitor.header)->retry_us = MS(20000);
+        report_role(C, backs_off ? "backoff" : "syncing");
+        check_all_but_c();
+        serve(30000);
+        assert_int_equal(exit_after(23000), backs_off ? EXIT_INCONCLUSIVE : EXIT_VIOLATED);
+        assert_int_equal(exit_after(2000), EXIT_VIOLATED);
+    }
+}
+
 TEST(a_member_is_exempt_only_until_its_fault_is_repaired) {
     static const char *const faults[][2] = {
         { "isolate C", "heal" },

@@ -13,10 +13,13 @@
 #include "core/base/time.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
+#include "core/trace/header.h"
 #include "core/trace/state.h"
 
 /* Errors that continue for this long while other clients are served are not due to machine load. */
 #define HEALTH_PERSISTENT_US (10 * US_PER_S)
+/* The role of a node on which the system waits for its own timer to retry a failover. */
+#define ROLE_NAME_BACKOFF "backoff"
 enum { HEALTH_REASON_BYTES = 176 };
 
 /* The result in a SYSTEM_EVENT_COMPARED. */
@@ -59,6 +62,7 @@ struct member_health {
 struct health {
     bool compares_data;   /* otherwise all members are checked by role only */
     int64_t requested_us; /* of the latest comparison; 0: there was none */
+    int64_t backoff_us;   /* the last time at which a node had the role `backoff`, or 0 */
     struct member_health member[NODES_MAX];
 };
 
@@ -87,8 +91,14 @@ struct node_set health_exited(const struct state *state);
 /* Returns the nodes whose bad health machine load cannot explain: those of health_exited(), and
  * those whose comparisons keep failing without progress while clients are served. */
 struct node_set health_broken(const struct state *state, int64_t now_us);
-/* Has this client gone unserved for HEALTH_PERSISTENT_US in which another had no pause? */
+/* Has this client gone unserved for HEALTH_PERSISTENT_US in which one on the majority side had no
+ * pause? */
 bool health_client_is_starved(const struct state *state, uint8_t client);
+
+/* Returns by how much a wait that began at from_us is extended, because the system has shown that
+ * it will retry.  It is at most the system's delay for that, and 0 under --set patience. */
+int64_t health_backoff_extension_us(const struct state *state, const struct trace_header *header,
+                                    int64_t from_us);
 
 /* Adds why a node of health_unhealthy() is in it: "C lacks 212 of the leader's 212 writes". */
 void health_describe(const struct state *state, uint8_t node, int64_t now_us, struct text *out);

@@ -144,7 +144,7 @@ bool header_has_many_primaries(const struct trace_header *header);
 /* Is the program known to work in separate jobs? */
 bool header_is_scheduled(const struct trace_header *header);
 
-/* How long a failover or a recovery may take: --set patience, or else 4 P, 30 s and one retry. */
+/* How long a failover or a recovery may take: --set patience, or else 4 P and 30 s. */
 int64_t header_deadline_us(const struct trace_header *header);
 
 /* Can lost writes fail the run? */

@@ -3,8 +3,10 @@
 import os
 import re
 import subprocess
+import time
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from ringleader import Client, Failed, Option, Refused, Remedies, Role, UsageError, action
 from ringleader.client import Connection, PrimaryClient
@@ -46,6 +48,7 @@ SENTINEL_PORT = 26379
 SENTINEL_SETTINGS = ("quorum", "down-after-milliseconds", "failover-timeout", "parallel-syncs")
 SHORT_SETTINGS = {"down-after-milliseconds": 1000, "failover-timeout": 2000}
 SHORT_TILT_MS = 1000
+ELECTION_S = 10  # Sentinel gives up an election after this
 
 SENTINEL_STARTED = Mark("sentinel-started", RUN_DIR)
 
@@ -103,6 +106,7 @@ class Redis(RedisServers):
         leader      accepts a write
         refusing    is a master, but refuses writes
         follower    is a replica whose link is up; otherwise `syncing` or `disconnected`
+        backoff     its Sentinel waits for failover-timeout, as after a split vote
         monitor     runs only a Sentinel
     """
 
@@ -165,6 +169,8 @@ class Redis(RedisServers):
         }
         self.runs_sentinel = not ALONE and (self.sentinel or NODE not in MEMBERS)
         self._voters_differ = MEMBERS != NODES
+        self._sentinel_checked_s = time.monotonic()
+        self._sentinel_waited_s = 0
         self._complete_login()
 
         timeout = "down-after-milliseconds"
@@ -364,13 +370,35 @@ class Redis(RedisServers):
         name = "follower" if "connected" in details else self.replica_role()
         return Role(name, leader=master, voters=self._voters())
 
-    def role(self) -> Role:
+    def _own_role(self) -> Role:
         if NODE not in MEMBERS:
             return Role("monitor", leader=self.named_master(NODE), voters=self._voters())
         try:
             return self._server_role()
         except redis.ConnectionError:  # Sentinel drops all clients when it changes a role
             return self._server_role()
+
+    def _sentinel_has_work(self, followed: str | None) -> bool:
+        """Tells whether a failover is due and possible, or this replica has missed one."""
+        sentinel = self.ask(port=SENTINEL_PORT, timeout_s=0.3)
+        master = sentinel.execute_command("SENTINEL MASTER", self.master_name)
+        if not master["is_odown"]:
+            return bool(master["ip"] != followed and not master["is_sdown"])
+
+        sentinel.execute_command("SENTINEL", "CKQUORUM", self.master_name)  # or it raises
+        replicas = sentinel.sentinel_slaves(self.master_name)
+        return any(one["slave-priority"] and not one["is_sdown"] for one in replicas)
+
+    def role(self) -> Role:
+        role, now_s = self._own_role(), time.monotonic()
+        if now_s > self._sentinel_checked_s + 1:
+            self._sentinel_checked_s = now_s
+            may_wait = self.runs_sentinel and role.leader
+            has_work = may_wait and attempt(self._sentinel_has_work, role.leader)
+            self._sentinel_waited_s = self._sentinel_waited_s + 1 if has_work else 0
+
+        waits = role.leader and self._sentinel_waited_s > ELECTION_S
+        return replace(role, name="backoff") if waits else role
 
     def read_settings(self) -> Mapping[str, object]:
         settings = {}

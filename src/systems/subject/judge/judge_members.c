@@ -117,7 +117,11 @@ static bool update(struct monitor *monitor, int64_t now_us) {
         return false;
 
     if (self->stage == MEMBER_CHECK_NEEDS_LEADER)
-        self->deadline_us = time_plus(now_us, header_deadline_us(&monitor->header));
+        self->from_us = now_us;
+    self->deadline_us =
+        time_plus(time_plus(self->from_us, header_deadline_us(&monitor->header)),
+                  health_backoff_extension_us(&monitor->state, &monitor->header, self->from_us));
+
     self->unhealthy = health_unhealthy(&monitor->state, members_to_check(monitor, side, now_us),
                                        self->requested_us, now_us);
     self->stage = set_is_empty(self->unhealthy) ? MEMBER_CHECK_DECIDED : MEMBER_CHECK_WAITING;
@@ -166,7 +170,7 @@ void judge_members_time(struct monitor *monitor, int64_t now_us) {
 
     struct text text =
         violations_add_overdue(&monitor->found, self->deadline_us, PROPERTY_M1, "after %s, ",
-                               short_seconds(header_deadline_us(&monitor->header)).data);
+                               short_seconds(self->deadline_us - self->from_us).data);
     describe_unhealthy(monitor, &text);
     self->stage = MEMBER_CHECK_DECIDED;
 }
@@ -175,8 +179,7 @@ struct timed_failure judge_members_span(const struct monitor *monitor) {
     const struct member_check *self = &system_monitor(monitor)->members;
     if (!set_is_empty(set_and(self->unhealthy, health_broken(&monitor->state, self->deadline_us))))
         return TIMED_FAILURE_CERTAIN;
-    return judge_busy_missed(header_deadline_us(&monitor->header), self->deadline_us,
-                             OVERDUE_UNSEEN);
+    return judge_busy_missed(self->deadline_us - self->from_us, self->deadline_us, OVERDUE_UNSEEN);
 }
 
 /* ---- at the end of a run ---- */

@@ -26,7 +26,8 @@ struct member_check {
     struct node_set retired;   /* an action may have taken them out of service */
     struct node_set left_down; /* a command has ended their server or manager, without `revive` */
     struct node_set bad_disks; /* slow ones included */
-    int64_t requested_us, deadline_us;
+    int64_t requested_us;
+    int64_t from_us, deadline_us; /* the wait begins once there is a leader */
 };
 
 /* See property_info.check(). */

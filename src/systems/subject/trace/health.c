@@ -14,6 +14,7 @@
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/writes.h"
 
@@ -64,6 +65,12 @@ static void on_command(struct health *self, const struct event *event) {
 
 void health_fold(struct state *state, const struct event *event) {
     struct health *self = &system_state(state)->health;
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (text_equal(state->node[node].role_name, ROLE_NAME_BACKOFF) &&
+            set_has(state_awake(state), node))
+            self->backoff_us = event->t_us;
+    }
+
     if (event->kind == EVENT_COMMAND)
         on_command(self, event);
     if (event->node >= state->elect.nodes)
@@ -159,14 +166,24 @@ struct node_set health_broken(const struct state *state, int64_t now_us) {
 
 bool health_client_is_starved(const struct state *state, uint8_t client) {
     const struct client_writes *clients = system_state(state)->writes.client;
-    for (const struct client_writes *other = clients; other < clients + CLIENTS_MAX; other++) {
-        const int64_t from_us = time_max(clients[client].last_us, other->unbroken_us);
-        if (other->last_us >=
-            time_plus(time_max(from_us, state->disturbed_us), HEALTH_PERSISTENT_US))
+    const int64_t unserved_us = time_max(clients[client].last_us, state->disturbed_us);
+    const struct node_set majority = state_connected(state);
+    for (uint8_t other = 0; other < CLIENTS_MAX; other++) {
+        const int64_t from_us = time_max(unserved_us, clients[other].unbroken_us);
+        if ((other == CLIENT_OUTSIDE || set_has(majority, other)) &&
+            clients[other].last_us >= time_plus(from_us, HEALTH_PERSISTENT_US))
             return true;
     }
 
     return false;
+}
+
+int64_t health_backoff_extension_us(const struct state *state, const struct trace_header *header,
+                                    int64_t from_us) {
+    const int64_t waited_us = time_minus(system_state(state)->health.backoff_us, from_us);
+    if (system_setup(header)->given_patience_us > 0 || waited_us <= 0)
+        return 0;
+    return time_min(waited_us, system_setup(header)->retry_us);
 }
 
 /* ---- descriptions ---- */

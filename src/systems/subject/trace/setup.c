@@ -64,8 +64,7 @@ int64_t header_deadline_us(const struct trace_header *header) {
     if (setup->given_patience_us > 0)
         return setup->given_patience_us;
 
-    return time_plus(FAILOVERS * header->elect.timers.vote_timeout_us + MARGIN_S * US_PER_S,
-                     setup->retry_us);
+    return FAILOVERS * header->elect.timers.vote_timeout_us + MARGIN_S * US_PER_S;
 }
 
 bool header_limits_losses(const struct trace_header *header) {
