@@ -6,7 +6,7 @@ import shutil
 import signal
 import subprocess
 import threading
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from ringleader import Failed, Refused, Role, UsageError, action
@@ -152,8 +152,15 @@ class Repmgr(PostgresCluster):
     ports = {PORT: "postgres", remote_shell.PORT: "shell"}
     manager_pattern = "--daemonize=false"
     proxy = Proxy(PORT, http_check("/"), CHECK_PORT)
-    preparations = dict.fromkeys(STOPPING_FAULTS, "disable-autostart")
-    procedures = dict.fromkeys((*STOPPING_FAULTS, *ISOLATING_FAULTS, "wipe"), "recover")
+    preparations = {
+        **dict.fromkeys(STOPPING_FAULTS, "disable-autostart"),
+        "rolling-restart": "maintenance-on",
+    }
+    procedures = {
+        **dict.fromkeys((*STOPPING_FAULTS, *ISOLATING_FAULTS, "wipe"), "recover"),
+        "kill-all": "start-repmgrd",
+        "rolling-restart": "maintenance-off",
+    }
     remedies = replace(
         PostgresCluster.remedies,
         lost_writes="see `synchronous_standby_names`",
@@ -332,6 +339,12 @@ class Repmgr(PostgresCluster):
     def holds_data(self) -> bool:
         return not seconds(self.parameters.get(APPLY_DELAY))
 
+    def read_local(self) -> Iterable[int]:
+        """A member without repmgrd is not healthy, since it takes no part in a failover."""
+        if not self._repmgrd_pid():
+            raise Failed("repmgrd is not running")
+        return super().read_local()
+
     def is_complete(self) -> bool:
         query = "select count(distinct node_id) from repmgr.events where event = 'repmgrd_start'"
         count = len(began_as("member", "witness"))
@@ -467,13 +480,26 @@ class Repmgr(PostgresCluster):
         return f"{NODE} was not replaced, and has been started"
 
     @action
+    def start_repmgrd(self) -> str:
+        """Starts repmgrd unless it runs. On a standby it exits if it starts before the primary."""
+        wait_until(lambda: self.order().role().name in ("leader", "follower"))
+        if wait_until(self._repmgrd_pid, timeout_s=5):
+            return f"repmgrd runs on {NODE}, so nothing was done"
+
+        REPMGRD_WANTED.set()
+        return f"repmgrd had exited on {NODE}, and has been started"
+
+    @action
     def maintenance_on(self) -> str:
-        """service pause"""
+        """service pause
+
+        "Pausing the repmgrd service" in the manual asks for it before PostgreSQL is restarted."""
         repmgr("service", "pause")
         return "repmgrd is paused on all nodes"
 
     @action
     def maintenance_off(self) -> str:
         """service unpause"""
+        wait_until(self.order, timeout_s=30)
         repmgr("service", "unpause")
         return "repmgrd is unpaused on all nodes"
