@@ -230,6 +230,7 @@ class Mysql(MysqlCluster):
     )
     ports = {PORT: "mysql", XCOM_PORT: "xcom"}
     preparations = {"kill-all": "disable-autostart"}
+    procedures = {"kill-all": "restart-group", "wipe": "rejoin"}
     remedies = Remedies(
         downtime=f"for a quicker failover, see `{EXPEL_TIMEOUT}`",
         app_waits="Set timeouts for connecting and for reading, and look for the primary after a "
@@ -279,12 +280,12 @@ class Mysql(MysqlCluster):
         stack = value_of(given, "group_replication_communication_stack")
         self.group_port = PORT if stack.lower() == "mysql" else XCOM_PORT
 
-        needs_rejoin = ["wipe"]
+        needs_rejoin: list[str] = []
         if is_off(value_of(given, "group_replication_start_on_boot")):
             needs_rejoin += RESTARTING_FAULTS
         if value_of(given, "group_replication_autorejoin_tries") == "0":
             needs_rejoin += EXPELLING_FAULTS
-        self.procedures = {"kill-all": "restart-group", **dict.fromkeys(needs_rejoin, "rejoin")}
+        self.procedures = {**dict.fromkeys(needs_rejoin, "rejoin"), **self.procedures}
 
     def failover_s(self) -> float:
         expel_s = seconds(value_of(self.given(), EXPEL_TIMEOUT, "0" if SHORT else "5"))
