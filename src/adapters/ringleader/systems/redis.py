@@ -393,7 +393,7 @@ class Redis(RedisServers):
         role, now_s = self._own_role(), time.monotonic()
         if now_s > self._sentinel_checked_s + 1:
             self._sentinel_checked_s = now_s
-            may_wait = self.runs_sentinel and role.leader
+            may_wait = self.runs_sentinel and bool(role.leader)
             has_work = may_wait and attempt(self._sentinel_has_work, role.leader)
             self._sentinel_waited_s = self._sentinel_waited_s + 1 if has_work else 0
 
