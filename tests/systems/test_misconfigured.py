@@ -1,5 +1,7 @@
 """Redis configurations that serve clients, but cannot fail over."""
 
+# workers: 2
+
 import pytest
 from lib import FAIL
 
