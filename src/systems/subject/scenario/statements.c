@@ -14,6 +14,7 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
+#include "core/trace/kinds.h"
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "systems/subject/scenario/conditions.h"
