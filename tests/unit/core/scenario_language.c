@@ -216,9 +216,9 @@ TEST(a_wrong_expectation_is_reported_at_its_column) {
           "expect => 7: " ENDS "one of " CONDITION_LIST
           ", write refused, outage below, never leader, no split brain, writes, fenced, "
           "never fenced, no writes, log, no log, no new log, action succeeds, action fails, "
-          "nothing lost, no stale reads, app settled or job\n"
+          "nothing lost, no stale reads, app settled, job, served or steady\n"
           "wait => 5: " ENDS "one of key, " CONDITION_LIST
-          ", write refused, writes, nothing lost, app settled or job\n"
+          ", write refused, writes, nothing lost, app settled, job, served or steady\n"
           "wait stable => 12: " ENDS "`for`\n"
           "expect no => 10: " ENDS
           "one of leader, split brain, writes, log, new log or stale reads\n"
@@ -518,12 +518,13 @@ TEST(completion_offers_what_can_come_at_the_cursor) {
         "loss 5 _               => A,B,C,leader,follower,next,others,minority,majority,store,all\n"
         "ask kill l_            => leader\n"
         "wait _                 => key,leader,no leader,single "
-        "leader,agreement,[...],violation,write refused,writes,nothing lost,app settled,job\n"
+        "leader,agreement,[...],violation,write refused,writes,nothing lost,app "
+        "settled,job,served,steady\n"
         "wait role A p_         => pre-candidate,paused\n"
         "expect _ => leader,no leader,single leader,agreement,ready,stable,role,term,lease,"
         "violation,write refused,outage below,never leader,no split brain,writes,fenced,"
         "never fenced,no writes,log,no log,no new log,action succeeds,action fails,nothing lost,"
-        "no stale reads,app settled,job\n"
+        "no stale reads,app settled,job,served,steady\n"
         "expect n_              => no leader,never leader,no split brain,never fenced,no writes,"
         "no log,no new log,nothing lost,no stale reads\n"
         "expect no _            => leader,split brain,writes,log,new log,stale reads\n"
@@ -580,7 +581,7 @@ TEST(expect_wait_and_breakpoints_read_the_same_conditions) {
               "role leader leader", "term 3", "term all >= 2", "lease < 0.5L for 0s", "violation",
               "violation single-leader", "write refused", "ready", "ready A B",
               "writes others for 1s", "single leader", "role old-leader follower", "nothing lost",
-              "app settled", "job")
+              "app settled", "job", "served", "steady")
         STORY(condition, text_temp("%s => %s", text, text));
     STORY(condition, "B leads              => leader B\n"
                      "agreement in E C     => agreement in C E\n"
