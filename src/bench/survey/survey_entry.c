@@ -18,6 +18,7 @@
 #include "systems/subject/session/stores.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/client_summary.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/impact.h"
 #include "systems/subject/trace/job_words.h"
 #include "systems/subject/trace/jobs.h"
@@ -159,10 +160,12 @@ static void mark_lower_bounds(struct summary *summary, const struct phase_eviden
     summary->failover_due_us = failover->until_us - failover->from_us;
 }
 
-/* The times of a row leave its last step out, but what that finds lost or repeated counts. */
+/* The times of a row leave out its last step and the final read of a store, but what these find
+ * lost or repeated counts. */
 static void take_numbers(const struct survey_row *row, struct entry *entry) {
     struct summary *summary = &entry->summary;
-    if (survey_row_has_last_step(row)) {
+    if (survey_row_has_last_step(row) ||
+        (survey_row_is_of_service(row) && row->service.closed_us > 0)) {
         const struct summary whole = *summary;
         *summary = row->summary;
         summary->lost_writes = whole.lost_writes;

@@ -14,6 +14,7 @@
 #include "systems/subject/judge/properties.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/app.h"
+#include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
@@ -391,8 +392,15 @@ static bool check_effect(const struct row_step *self) {
     if (row->impacts.count[self->fault->proof] > 0)
         return end_phase(self, phase, PHASE_PASSED);
 
-    const int64_t last_us = row->step_us + time_max(self->setup->failover_us + EFFECT_MARGIN_US,
-                                                    row->plan.fault_time_us);
+    /* A switchover counts when its command has succeeded, and that has a timeout of its own. */
+    if (!set_is_empty(state_acting(self->state))) {
+        self->row->acted_us = self->now_us;
+        return wait_for(self, "the end of the action", TIME_NEVER);
+    }
+
+    const int64_t last_us =
+        time_max(row->step_us, row->acted_us) +
+        time_max(self->setup->failover_us + EFFECT_MARGIN_US, row->plan.fault_time_us);
     return self->now_us < last_us ? wait_for(self, "the fault to take effect", last_us)
                                   : end_phase(self, phase, PHASE_SKIPPED);
 }
@@ -712,6 +720,8 @@ struct survey_action survey_row_next(struct survey_row *self, const struct monit
             return action;
     }
 
+    if (!survey_row_has_last_step(self))
+        self->summary = summary_of(&monitor->state, now_us);
     service_log_close(&self->service, &monitor->state, now_us);
     return (struct survey_action){ .kind = SURVEY_END };
 }

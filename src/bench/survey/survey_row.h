@@ -96,7 +96,7 @@ struct survey_row {
     bool was_forced_down;        /* the repair killed a node that was still shutting down */
     struct operator_call preparation, procedure;
 
-    struct summary summary; /* before the last step, if that has begun */
+    struct summary summary; /* before the last step, or else at the end of the row */
     uint64_t elections;     /* since the fault */
     int64_t down_before_us; /* the downtime that was known when the fault began */
     struct service_log service;
@@ -107,7 +107,7 @@ struct survey_row {
     int64_t step_us; /* when that began, or TIME_NEVER until the last action is done */
     uint8_t round;   /* of a rolling restart */
     uint8_t leader;  /* before the latest event */
-    int64_t script_us, compared_us, probed_us, unhealthy_us;
+    int64_t script_us, acted_us, compared_us, probed_us, unhealthy_us;
 };
 
 struct survey_action {

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "bench/survey/survey_evidence.h"
+#include "bench/survey/survey_faults.h"
 #include "bench/survey/survey_links.h"
 #include "bench/survey/survey_row.h"
 #include "campaign/run.h"
@@ -11,6 +12,7 @@
 #include "core/trace/state.h"
 #include "runtime/session/session.h"
 #include "systems/subject/trace/action.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/setup.h"
 
 struct survey_observer {

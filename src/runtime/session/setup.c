@@ -414,8 +414,7 @@ static void explain_refusal(const struct subject *subject, const char *command, 
 
     if ((SETTINGS_OF_ELECTION >> option & 1) != 0)
         err_info_describe(why, "%s is a setting of the built-in election%s; the nodes run `%.300s`",
-                          word, option == SETTING_LEASE ? " or of a service with --store" : "",
-                          command);
+                          word, option == SETTING_LEASE ? " or of a lock" : "", command);
     else if (!owner_is_later)
         err_info_describe(why, "%s is not for %s", word, usage_of(subject));
     else if ((SETTINGS_OF_COMMANDS >> option & 1) != 0)

@@ -17,7 +17,8 @@
  * Without a node, a word sets an option: `for 8`, `lease 5`.
  *
  * In a database, A leads before the fault.  A node `leads`, `syncs`, `differs` from the leader or
- * `died`, and otherwise follows.  Its client `writes`, or `limps`; K is the outside client. */
+ * `died`, and otherwise follows.  Its client `writes`, or `limps`; K is the outside client.
+ * A node `acts` until it has `resigned`. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -229,6 +230,8 @@ static void run_member(uint8_t node) {
     if (system_state(&monitor.state)->health.requested_us > 0)
         put(event);
 
+    system_state(&monitor.state)->node[node].is_acting = fact_now(node, "acts") != NULL;
+    row.impacts.count[IMPACT_ACTIONS_DONE] += begins_now(node, "resigned");
     run_client(node);
 }
 
@@ -545,6 +548,11 @@ TEST(the_same_leader_may_go_on_serving_but_late_harm_is_seen) {
         "db reset: A leads 0, K writes 0..6, K writes 50 => PASS\n"
         "db switchover: A leads 0, K writes 0 => FAIL: the leadership did not move within 46.0 s\n"
         "db switchover: B leads 1, K writes 0 => PASS\n");
+}
+
+TEST(a_slow_switchover_is_waited_for) {
+    STORY(says, "db switchover: void, A acts 0..30, A resigned 31, B leads 9, K writes 0 => PASS\n"
+                "db switchover: void, A acts 0..30, A leads 0, K writes 0 => SKIP\n");
 }
 
 TEST(an_outage_that_only_the_repair_ended_is_a_lower_bound) {

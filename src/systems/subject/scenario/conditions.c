@@ -12,6 +12,7 @@
 #include "core/trace/property.h"
 #include "core/trace/state.h"
 #include "systems/subject/judge/properties.h"
+#include "systems/subject/scenario/steady.h"
 #include "systems/subject/scenario/watch.h"
 #include "systems/subject/scenario/workload.h"
 #include "systems/subject/trace/action.h"
@@ -399,7 +400,7 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_SERVED] = {
         .words = "served",
         .syntax = "served",
-        .help = "for a few seconds in a row, clients are served, or a reachable node works or leads",
+        .help = "for a few seconds, clients are served, or a reachable node works or leads",
         .shape = ARGUMENTS_NOTHING,
         .traits = NEEDS_LEADER,
         .judge = &streak_judge,
