@@ -59,12 +59,12 @@ CASES = [
 # ---- Each reader returns the verdict of the whole, and the numbers of one run. ----
 
 def numbers_in_words(text):
-    line = re.search(r'.*failover.* · .*', text)
+    line = re.search(r'.*(failover|no new leader).* · .*', text)
     if line is None:
         return None
 
     def find(name):
-        found = re.search(rf'{name} ([\d.]+ m?s)|([\d,]+) {name}', line[0])
+        found = re.search(rf'{name} >?([\d.]+ m?s)|([\d,]+) {name}', line[0])
         return found[1] or found[2] if found else '0'
 
     numbers = {key: find(name) for key, name in NUMBERS.items()}
@@ -75,6 +75,7 @@ def numbers_in_words(text):
 def numbers_in_table(text, run):
     rows = [re.split(r'  +', line.strip()) for line in text.splitlines()]
     heads, cells = (next((row for row in rows if row[0] == first), []) for first in ('fault', run))
+    cells = [cell.lstrip('>') if head == 'downtime' else cell for head, cell in zip(heads, cells)]  # a lower bound
     return {key: cell.rstrip('+') if cell[0].isdigit() else '0' for key, name in NUMBERS.items()
             for head, cell in zip(heads, cells) if head.startswith(name)}
 
