@@ -642,6 +642,11 @@ TEST(load_extends_a_deadline_by_the_measured_wait) {
         "--set patience=DUR\n");
 }
 
+TEST(load_excuses_a_member_that_is_syncing_but_not_one_that_stays_different) {
+    STORY(says, "db kill: busy 0.6, B leads 2, K writes 2, A syncs 0..99, A differs 0..99 => PASS\n"
+                "db kill: busy 0.6, B leads 2, K writes 2, A differs 0..99 => FAIL: [...]\n");
+}
+
 TEST(load_excuses_neither_an_exit_nor_errors_while_others_are_served) {
     STORY(
         says,

@@ -78,6 +78,12 @@ void health_fold(struct state *state, const struct event *event) {
 
     struct member_health *member = &self->member[event->node];
     if (system_event_kind(event) == SYSTEM_EVENT_COMPARED) {
+        /* A member that is still joining has to fail, and load can make that last any time.  So
+         * such a failure only replaces the last one. */
+        const char *role = state->node[event->node].role_name;
+        if (text_equal(role, ROLE_NAME_STARTING) || text_equal(role, "syncing"))
+            member->failures -= member->failures > 0;
+
         on_compared(member, event);
         member->requested_us = self->requested_us;
     } else if (system_event_kind(event) == SYSTEM_EVENT_SERVER_EXIT) {
