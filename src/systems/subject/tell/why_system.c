@@ -219,19 +219,19 @@ void why_system_node(const struct view *view, uint8_t node, int64_t now_us, stru
 
 static const char *const own_meanings[SYSTEM_EVENT_NONE + 1] = {
     [SYSTEM_EVENT_ACKNOWLEDGED] =
-        "these writes were acknowledged to a client. Only a later read shows whether they "
-        "are durable",
+        ("these writes were acknowledged to a client. Only a later read shows whether they "
+         "are durable"),
     [SYSTEM_EVENT_LOST] =
         "these writes were acknowledged to a client, but a later read did not find them",
     [SYSTEM_EVENT_SERVED] =
-        "these writes are also counted for the node that took them. This is what the "
-        "downtime of each client is made of",
+        ("these writes are also counted for the node that took them. This is what the "
+         "downtime of each client is made of"),
     [SYSTEM_EVENT_STALE] =
-        "each of these reads lacked a write that had been acknowledged before it began. A "
-        "later read has found that write, so it was not lost",
+        ("each of these reads lacked a write that had been acknowledged before it began. A "
+         "later read has found that write, so it was not lost"),
     [SYSTEM_EVENT_LACKS] =
-        "several nodes went on leading, so each was read with no link to the others. If "
-        "this one is kept, what it lacks is lost",
+        ("several nodes went on leading, so each was read with no link to the others. If "
+         "this one is kept, what it lacks is lost"),
     [SYSTEM_EVENT_REPEATED] =
         "a read has found them twice, as when a client sends again what has had no answer",
     [SYSTEM_EVENT_COMPARED] = "a member is healthy only if its own copy has the leader's data",
@@ -240,8 +240,8 @@ static const char *const own_meanings[SYSTEM_EVENT_NONE + 1] = {
         "the new client makes new connections, which can shorten its downtime",
     [SYSTEM_EVENT_CLIENT_SILENT] = "it is not restarted, and gets no other write until it answers",
     [SYSTEM_EVENT_EXEC] =
-        "somebody ran this command inside the node; what it did is known only by its "
-        "effects",
+        ("somebody ran this command inside the node; what it did is known only by its "
+         "effects"),
     [SYSTEM_EVENT_FENCE] =
         "the system itself has asked for this. The log of the node that asked may say why",
     [SYSTEM_EVENT_SEARCHED] = "an expectation has asked for a text in the logs of the nodes",
