@@ -377,10 +377,11 @@ static void write_fields(const struct json_field *fields, const void *record,
         const void *at = (const char *)record + field->offset;
         /* Load the member as an integer of its size.  A text yields its first byte, 0 if it is
          * empty. */
+        const bool is_scalar = field->type != FIELD_TEXT && field->type != FIELD_OBJECT;
         int64_t number = *(const uint8_t *)at;
-        if (field->type != FIELD_TEXT && field->bytes == sizeof(uint32_t))
+        if (is_scalar && field->bytes == sizeof(uint32_t))
             number = *(const uint32_t *)at;
-        if (field->type != FIELD_TEXT && field->bytes == sizeof(int64_t))
+        if (is_scalar && field->bytes == sizeof(int64_t))
             number = *(const int64_t *)at;
         if (field->type == FIELD_SET)
             number = ((const struct node_set *)at)->bits;

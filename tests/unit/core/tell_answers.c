@@ -22,6 +22,7 @@
 #include "core/trace/subject_trace.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/events.h"
+#include "systems/subject/trace/health.h"
 #include "systems/subject/trace/log_search.h"
 
 #include "unit/trace_rig.h"
@@ -316,6 +317,8 @@ static unsigned variants_of(enum system_event_kind kind) {
         return FENCE_ACTION_COUNT;
     if (kind == SYSTEM_EVENT_SEARCHED)
         return SEARCH_RESULT_COUNT;
+    if (kind == SYSTEM_EVENT_COMPARED)
+        return COMPARISON_RESULT_COUNT;
     return kind == SYSTEM_EVENT_WORK ? WORK_ENDS + 1 : (int)properties_in_use();
 }
 
