@@ -46,6 +46,12 @@ static inline uint8_t set_first(struct node_set set) {
     }
     return NODE_NONE;
 }
+/* Removes the first node and returns it.  Requires that the set is not empty. */
+static inline uint8_t set_pop(struct node_set *set) {
+    const uint8_t first = (uint8_t)__builtin_ctz(set->bits);
+    set->bits &= (uint16_t)(set->bits - 1u);
+    return first;
+}
 /* Returns a copy that has the node.  Requires node < NODES_MAX. */
 static inline struct node_set set_with(struct node_set set, uint8_t node) {
     return (struct node_set){ (uint16_t)(set.bits | 1u << node) };

@@ -33,7 +33,14 @@ struct text violations_add(struct violations *self, enum property property, cons
 
 /* Is the present after the deadline, which may be TIME_NEVER?  If not, due_us takes note of it, so
  * that a run can look again at the right time.  Every judge of a deadline asks here. */
-bool violations_is_overdue(struct violations *self, int64_t deadline_us);
+static inline bool violations_is_overdue(struct violations *self, int64_t deadline_us) {
+    if (self->t_us > deadline_us)
+        return true;
+
+    if (deadline_us < self->due_us)
+        self->due_us = deadline_us + 1;
+    return false;
+}
 /* Like violations_add(), for a deadline that was missed.  The violation has the time of the first
  * microsecond after the deadline, however much later it is noticed. */
 struct text violations_add_overdue(struct violations *self, int64_t deadline_us,

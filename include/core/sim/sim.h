@@ -34,11 +34,12 @@ struct sim {
     struct ring ring;
     struct rng rng;                                         /* draws the faults of messages */
     int64_t time_us[NODES_MAX], leader_write_us[NODES_MAX]; /* cached by sim_schedule() */
+    struct node_set writers;   /* the nodes with a leader write scheduled */
+    struct node_set receivers; /* the nodes with a frame on its way to them */
     uint64_t sent;
     uint32_t frame_count;                          /* on their way */
     struct sim_flight *first[NODES_MAX];           /* [to]: its list, by due time */
     struct sim_flight *end[NODES_MAX];             /* the last of that list */
-    int64_t frame_us[NODES_MAX];                   /* when its first is due, or TIME_NEVER */
     struct sim_flight *last[NODES_MAX][NODES_MAX]; /* [from][to], without reordered ones */
     struct sim_flight *free;                       /* each keeps its frame until it is reused */
     struct sim_flight flight[SIM_FRAMES_MAX];

@@ -387,11 +387,14 @@ void judge_liveness_event(struct monitor *monitor, const struct event *event) {
     /* L1 (recovery) is met once the group agrees on one of its nodes; then L3 (stability) applies.
      */
     if (self->deadline_us != TIME_NEVER && !self->half_connected) {
+        /* While agreement is awaited any message may bring it, so the monitor must skip none. */
+        self->idle_until_us = TIME_PAST;
+        if (set_is_empty(state->availability.leaders))
+            return;
+
+        /* `leader` may be NODE_NONE, which is in no set. */
         const struct node_set group = quorum_group(state);
         const uint8_t leader = state_agreed(state, group, state->now_us);
-        /* While agreement is awaited any message may bring it, so the monitor must skip none.
-         * `leader` may be NODE_NONE, which is in no set. */
-        self->idle_until_us = TIME_PAST;
         if (!set_has(group, leader))
             return;
 

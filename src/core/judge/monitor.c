@@ -126,16 +126,11 @@ static void fail(struct monitor *self, const struct event *event) {
     weigh_failures(self);
 }
 
-/* Adds an event to the verdict: messages by type, expectations and violations.  A failed
- * expectation or a violation sets the exit status.  It also keeps the last warning. */
-static void count(struct monitor *self, const struct event *event) {
+/* Adds a program's message, an expectation or a violation to the verdict.  A failed expectation or
+ * a violation sets the exit status.  It also keeps the last warning. */
+static void count_by_kind(struct monitor *self, const struct event *event) {
     struct trace_verdict *verdict = &self->verdict;
-    verdict->events++;
-
-    /* A message of the built-in election has a kind; a program's has a word of its own instead. */
-    if (event->kind == EVENT_SEND && event->message_type[0] == '\0') {
-        verdict->messages[event->message]++;
-    } else if (event->kind == EVENT_SEND) {
+    if (event->kind == EVENT_SEND) {
         int i = find_type(verdict, event->message_type);
         if (i == TYPES_MAX)
             i--; /* the last entry counts all further types */
@@ -174,6 +169,17 @@ static void count(struct monitor *self, const struct event *event) {
         self->error_us = event->t_us;
         self->error_ended = event->ended;
     }
+}
+
+/* Adds an event to the verdict. */
+static inline void count(struct monitor *self, const struct event *event) {
+    self->verdict.events++;
+
+    /* A message of the built-in election has a kind; a program's has a word of its own instead. */
+    if (event->kind == EVENT_SEND && event->message_type[0] == '\0')
+        self->verdict.messages[event->message]++;
+    else if (event->kind != EVENT_DELIVER)
+        count_by_kind(self, event);
 }
 
 /* Gives the event the next sequence number, counts it and hands it to the receiver. */
@@ -225,7 +231,7 @@ static void pass_found(struct monitor *self, bool may_end) {
 }
 
 /* Folds the event into the state, and leaves what it breaks in self->found. */
-static void judge(struct monitor *self, const struct event *event) {
+static inline void judge(struct monitor *self, const struct event *event) {
     const struct subject_judge *judges = subject_judge_of(self->state.subject);
     self->found.count = 0;
     self->found.t_us = event->t_us;
@@ -250,7 +256,7 @@ static void judge(struct monitor *self, const struct event *event) {
 }
 
 /* Leaves the deadlines that were missed by now_us in self->found. */
-static void judge_time(struct monitor *self, int64_t now_us) {
+static inline void judge_time(struct monitor *self, int64_t now_us) {
     const struct subject_judge *judges = subject_judge_of(self->state.subject);
     self->found.count = 0;
     self->found.t_us = now_us;
@@ -277,7 +283,8 @@ void monitor_event(struct monitor *self, const struct event *event) {
 
 int64_t monitor_time(struct monitor *self, int64_t now_us) {
     judge_time(self, now_us);
-    pass_found(self, false);
+    if (self->found.count > 0)
+        pass_found(self, false);
     return self->found.due_us;
 }
 

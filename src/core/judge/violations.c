@@ -34,14 +34,6 @@ struct text violations_add(struct violations *self, enum property property, cons
     return text;
 }
 
-bool violations_is_overdue(struct violations *self, int64_t deadline_us) {
-    if (self->t_us > deadline_us)
-        return true;
-
-    self->due_us = time_min(self->due_us, time_plus(deadline_us, 1));
-    return false;
-}
-
 struct text violations_add_overdue(struct violations *self, int64_t deadline_us,
                                    enum property property, const char *format, ...) {
     struct text text = insert(self, property, time_plus(deadline_us, 1), true);

@@ -55,18 +55,17 @@ void ring_emit_node(struct ring *self, enum event_kind kind, uint8_t node) {
 
 /* ---- messages ----------------------------------------------------------------------- */
 
-/* Emits the event of a frame.  If the frame has a body, the event gets its type and, for SEND,
+/* Emits the event of a frame that has a body.  The event gets the body's type and, for SEND,
  * its size and how it begins.  A body that is marked as unreported causes no event. */
-static void emit_frame(struct ring *self, struct event *event, const struct body *body) {
-    if (body != NULL) {
-        if (body->unreported)
-            return;
-        memcpy(event->message_type, body->type, sizeof event->message_type);
-        /* Routine packets are the steady traffic that views may leave out. */
-        event->routine = body->routine;
-    }
+static void emit_with_body(struct ring *self, struct event *event, const struct body *body) {
+    if (body->unreported)
+        return;
 
-    if (body != NULL && event->kind == EVENT_SEND) {
+    memcpy(event->message_type, body->type, sizeof event->message_type);
+    /* Routine packets are the steady traffic that views may leave out. */
+    event->routine = body->routine;
+
+    if (event->kind == EVENT_SEND) {
         struct text text = text_in(event->body, EVENT_BODY_BYTES + 1);
         event->packets = body->packets;
         event->bytes = body->bytes;
@@ -77,6 +76,14 @@ static void emit_frame(struct ring *self, struct event *event, const struct body
     }
 
     ring_emit(self, event);
+}
+
+/* The frames of the built-in election have no body. */
+static inline void emit_frame(struct ring *self, struct event *event, const struct body *body) {
+    if (body == NULL)
+        ring_emit(self, event);
+    else
+        emit_with_body(self, event, body);
 }
 
 void ring_drop(struct ring *self, const struct frame *frame, uint8_t node,

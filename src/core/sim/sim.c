@@ -26,13 +26,17 @@
 
 /* ---- frames on their way ------------------------------------------------------------ */
 
-/* Makes b follow a in the list of the node `to`.  NULL stands for either end of the list.  If b
- * becomes the first, the time at which the node's next frame is due is updated. */
+/* Makes b follow a in the list of the node `to`.  NULL stands for either end of the list. */
 static void join(struct sim *self, uint8_t to, struct sim_flight *a, struct sim_flight *b) {
     *(a != NULL ? &a->next : &self->first[to]) = b;
     *(b != NULL ? &b->previous : &self->end[to]) = a;
     if (a == NULL)
-        self->frame_us[to] = b != NULL ? b->due_us : TIME_NEVER;
+        self->receivers = (b != NULL ? set_with : set_without)(self->receivers, to);
+}
+
+/* The order of delivery: by due time, then by the order of sending. */
+static bool is_before(const struct sim_flight *a, const struct sim_flight *b) {
+    return a->due_us < b->due_us || (a->due_us == b->due_us && a->number < b->number);
 }
 
 /* Puts the first flight of a link into its node's list.  Reordering can make that hundreds long,
@@ -40,13 +44,12 @@ static void join(struct sim *self, uint8_t to, struct sim_flight *a, struct sim_
 static void enlist(struct sim *self, struct sim_flight *flight) {
     const uint8_t to = flight->frame.to;
     const bool is_held = cuts_hold(&self->ring.cuts, flight->frame.message.from, to);
-    const int64_t due_us = is_held ? TIME_NEVER : flight->frame.due_us;
+    flight->due_us = is_held ? TIME_NEVER : flight->frame.due_us;
+
     struct sim_flight *previous = self->end[to];
-    while (previous != NULL && (previous->due_us > due_us ||
-                                (previous->due_us == due_us && previous->number > flight->number)))
+    while (previous != NULL && is_before(flight, previous))
         previous = previous->previous;
 
-    flight->due_us = due_us;
     join(self, to, flight, previous != NULL ? previous->next : self->first[to]);
     join(self, to, previous, flight);
 }
@@ -78,7 +81,11 @@ bool sim_carry(struct ring *ring, const struct frame *frame) {
     else
         flight = &self->flight[self->frame_count]; /* all before it are on their way */
     self->frame_count++;
-    *flight = (struct sim_flight){ .frame = *frame, .number = self->sent++ };
+
+    /* enlist() sets the other members. */
+    flight->frame = *frame;
+    flight->number = self->sent++;
+    flight->before = flight->after = NULL;
     if (!frame->reordered) { /* frames from before a cut hold up no later ones */
         if (*last != NULL && (*last)->frame.generation == frame->generation)
             flight->before = *last;
@@ -125,8 +132,6 @@ void sim_forget_frames(struct sim *self) {
 void sim_init(struct sim *self, const struct elect_config *config, uint64_t seed) {
     /* The large array of flights is not cleared: each is written before it is used. */
     memset(self, 0, offsetof(struct sim, flight));
-    for (int i = 0; i < NODES_MAX; i++)
-        self->frame_us[i] = TIME_NEVER;
     ring_init(&self->ring, config);
     rng_init(&self->rng, seed);
     self->ring.transport = sim_carry;
@@ -141,83 +146,65 @@ void sim_schedule(struct sim *self, uint8_t node) {
     self->leader_write_us[node] = self->ring.kind->has_leader_write
                                       ? ring_next_leader_write_us(&self->ring, node)
                                       : TIME_NEVER;
-}
-
-int64_t sim_next_us(const struct sim *self) {
-    int64_t next_us = time_min(active_next_us(&self->ring.active), ring_next_write_us(&self->ring));
-    for (uint8_t i = 0; i < self->ring.config.nodes; i++) {
-        const struct ring_node *node = &self->ring.node[i];
-        if (node->paused)
-            continue;
-        if (!node->writes)
-            next_us = time_min(next_us, self->frame_us[i]);
-        if (node->alive)
-            next_us = time_min(next_us, time_min(self->time_us[i], self->leader_write_us[i]));
-    }
-
-    return next_us;
+    const bool will_write = self->leader_write_us[node] != TIME_NEVER;
+    self->writers = (will_write ? set_with : set_without)(self->writers, node);
 }
 
 /* One thing that is due.  DUE_WRITE: a leader's write reaches the shared resource.  DUE_TIME: a
  * node's timer fires.  DUE_LEADER_WRITE: a leader is to begin a write. */
 struct due {
     enum { DUE_MEMBERSHIP, DUE_WRITE, DUE_FRAME, DUE_TIME, DUE_LEADER_WRITE } kind;
+    int64_t at_us;             /* TIME_NEVER: nothing is scheduled */
     uint8_t node;              /* DUE_TIME, DUE_LEADER_WRITE */
     struct sim_flight *flight; /* DUE_FRAME */
 };
 
-/* A bit for each node whose time in at_us[] has come.  No `if`: it would often be mispredicted. */
-static unsigned due_nodes(const struct sim *self, const int64_t *at_us, int64_t until_us) {
-    unsigned bits = 0;
-    for (int i = self->ring.config.nodes - 1; i >= 0; i--)
-        bits = 2 * bits + (at_us[i] <= until_us);
-    return bits;
-}
-
-/* Returns the frame that was sent first of those that are due by until_us, or NULL. */
-static struct sim_flight *first_due_frame(const struct sim *self, int64_t until_us) {
-    struct sim_flight *first = NULL;
-
-    /* Go through the set bits, lowest first: ctz finds that bit, and `left - 1` clears it. */
-    for (unsigned left = due_nodes(self, self->frame_us, until_us); left != 0; left &= left - 1) {
-        const int to = __builtin_ctz(left);
+/* Returns the earliest frame that its receiver can take; of several, the one that was sent first.
+ */
+static struct due next_frame(const struct sim *self) {
+    struct due due = { .kind = DUE_FRAME, .at_us = TIME_NEVER };
+    for (struct node_set left = self->receivers; !set_is_empty(left);) {
+        const uint8_t to = set_pop(&left);
+        struct sim_flight *flight = self->first[to];
         if (self->ring.node[to].paused || self->ring.node[to].writes)
             continue;
 
-        struct sim_flight *flight = self->first[to];
-        for (; flight != NULL && flight->due_us <= until_us; flight = flight->next) {
-            if (first == NULL || flight->number < first->number)
-                first = flight;
+        if (due.flight == NULL || is_before(flight, due.flight)) {
+            due.flight = flight;
+            due.at_us = flight->due_us;
         }
     }
 
-    return first;
+    return due;
 }
 
-/* Something must be due by until_us. */
-static struct due first_due(const struct sim *self, int64_t until_us) {
+/* Returns the next thing that is due.  Ties are broken in the order that sim.h describes. */
+static struct due next_due(const struct sim *self) {
     const struct ring *ring = &self->ring;
-    if (active_next_us(&ring->active) <= until_us)
-        return (struct due){ .kind = DUE_MEMBERSHIP };
-    if (ring_next_write_us(ring) <= until_us)
-        return (struct due){ .kind = DUE_WRITE };
+    struct due due = { .kind = DUE_MEMBERSHIP, .at_us = active_next_us(&ring->active) };
+    if (ring_next_write_us(ring) < due.at_us)
+        due = (struct due){ .kind = DUE_WRITE, .at_us = ring_next_write_us(ring) };
 
-    struct sim_flight *flight = first_due_frame(self, until_us);
-    if (flight != NULL)
-        return (struct due){ .kind = DUE_FRAME, .flight = flight };
+    const struct due frame = next_frame(self);
+    if (frame.at_us < due.at_us)
+        due = frame;
 
-    for (int kind = DUE_TIME; kind <= DUE_LEADER_WRITE; kind++) {
-        unsigned left =
-            due_nodes(self, kind == DUE_TIME ? self->time_us : self->leader_write_us, until_us);
-
-        for (; left != 0; left &= left - 1) {
-            const uint8_t i = (uint8_t)__builtin_ctz(left);
-            if (ring_runs(ring, i))
-                return (struct due){ .kind = kind, .node = i };
-        }
+    for (uint8_t i = 0; i < ring->config.nodes; i++) {
+        if (self->time_us[i] < due.at_us && ring_runs(ring, i))
+            due = (struct due){ .kind = DUE_TIME, .at_us = self->time_us[i], .node = i };
+    }
+    for (struct node_set left = self->writers; !set_is_empty(left);) {
+        const uint8_t i = set_pop(&left);
+        const int64_t at_us = self->leader_write_us[i];
+        if (at_us < due.at_us && ring_runs(ring, i))
+            due = (struct due){ .kind = DUE_LEADER_WRITE, .at_us = at_us, .node = i };
     }
 
-    UNREACHABLE();
+    return due;
+}
+
+int64_t sim_next_us(const struct sim *self) {
+    return next_due(self).at_us;
 }
 
 /* ---- steps -------------------------------------------------------------------------- */
@@ -244,11 +231,11 @@ void sim_time(struct sim *self, uint8_t node) {
 
 bool sim_step(struct sim *self, int64_t until_us, struct event_sink *sink) {
     struct ring *ring = &self->ring;
-    const int64_t next_us = sim_next_us(self);
+    const struct due due = next_due(self);
     REQUIRE(until_us >= ring->now_us);
     ring->sink = sink;
 
-    if (next_us == TIME_NEVER || next_us > until_us) {
+    if (due.at_us == TIME_NEVER || due.at_us > until_us) {
         /* A caller that sets no limit must know that something is due. */
         REQUIRE(until_us != TIME_NEVER);
         ring->now_us = until_us;
@@ -256,8 +243,7 @@ bool sim_step(struct sim *self, int64_t until_us, struct event_sink *sink) {
     }
 
     /* Time never runs back, although what waited for a paused node was due in the past. */
-    ring->now_us = time_max(ring->now_us, next_us);
-    const struct due due = first_due(self, next_us);
+    ring->now_us = time_max(ring->now_us, due.at_us);
 
     switch (due.kind) {
     case DUE_MEMBERSHIP:

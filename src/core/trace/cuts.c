@@ -7,30 +7,42 @@
 #include "core/base/require.h"
 #include "core/trace/command.h"
 
-/* Is the link from `from` to `to` severed after the command?  was_cut says whether it is now.
+/* Returns the nodes that a partition separates from this one.  The first group that has either end
+ * of a link must have both. */
+static struct node_set partitioned_from(const struct command *command, uint8_t node) {
+    struct node_set earlier = SET_EMPTY;
+    for (uint8_t i = 0; i < command->group_count; i++) {
+        if (set_has(command->group[i], node))
+            return set_or(earlier, set_minus(set_all(NODES_MAX), command->group[i]));
+        earlier = set_or(earlier, command->group[i]);
+    }
+
+    return earlier;
+}
+
+/* Returns the nodes to which the links of `from` are severed after the command, given those of now.
  * `heal` without names heals all links, and `partition` replaces all earlier cuts. */
-static bool is_cut_after(const struct command *command, uint8_t from, uint8_t to, bool was_cut) {
-    const bool forth = command->from == from && command->to == to;
-    const bool back = command->from == to && command->to == from && !command->one_way;
+static struct node_set severed_after(const struct command *command, uint8_t from,
+                                     struct node_set now) {
+    struct node_set named = SET_EMPTY;
+    if (command->from == from && command->to < NODES_MAX)
+        named = set_of(command->to);
+    if (command->to == from && command->from < NODES_MAX && !command->one_way)
+        named = set_of(command->from);
+
     switch (command->kind) {
     case COMMAND_HEAL:
-        return was_cut && command->from != NODE_NONE && !forth && !back;
+        return command->from == NODE_NONE ? SET_EMPTY : set_minus(now, named);
     case COMMAND_CUT:
     case COMMAND_HOLD:
-        return was_cut || forth || back;
+        return set_or(now, named);
     case COMMAND_UNPLUG:
     case COMMAND_PLUG:
-        return was_cut;
+        return now;
     case COMMAND_ISOLATE:
-        return was_cut || set_has(command->who, from) || set_has(command->who, to);
-    case COMMAND_PARTITION: /* the first group that has either end must have both */
-        for (uint8_t i = 0; i < command->group_count; i++) {
-            const bool has_from = set_has(command->group[i], from),
-                       has_to = set_has(command->group[i], to);
-            if (has_from || has_to)
-                return has_from != has_to;
-        }
-        return false;
+        return set_has(command->who, from) ? set_all(NODES_MAX) : set_or(now, command->who);
+    case COMMAND_PARTITION:
+        return partitioned_from(command, from);
     default:
         UNREACHABLE();
     }
@@ -48,25 +60,21 @@ bool cuts_command(struct cuts *self, const struct command *command) {
         self->unplugged = SET_EMPTY;
 
     for (uint8_t from = 0; from < self->nodes; from++) {
-        struct node_set severed = SET_EMPTY, blocked = SET_EMPTY, held = SET_EMPTY;
-        for (uint8_t to = 0; to < self->nodes; to++) {
-            if (from == to)
-                continue;
+        const struct node_set others = set_without(set_all(self->nodes), from);
+        const struct node_set worked = set_minus(others, self->blocked[from]);
+        const struct node_set unplugged = set_has(self->unplugged, from) ? others : self->unplugged;
 
-            if (is_cut_after(command, from, to, set_has(self->severed[from], to)))
-                severed = set_with(severed, to);
+        const struct node_set severed =
+            set_and(others, severed_after(command, from, self->severed[from]));
+        const struct node_set blocked = set_and(others, set_or(severed, unplugged));
+        const struct node_set carried = set_or(worked, self->held[from]);
+        const struct node_set held =
+            set_and(severed, command->kind == COMMAND_HOLD ? carried : self->held[from]);
 
-            const bool worked = cuts_reach(self, from, to);
-            if (set_has(severed, to) &&
-                (worked ? command->kind == COMMAND_HOLD : cuts_hold(self, from, to)))
-                held = set_with(held, to);
-
-            if (set_has(set_or(severed, self->unplugged), to) || set_has(self->unplugged, from)) {
-                blocked = set_with(blocked, to);
-                self->generation[from][to] +=
-                    (worked || cuts_hold(self, from, to)) && !set_has(held, to);
-            }
-        }
+        /* These links lose the messages that are on them. */
+        struct node_set lost = set_and(carried, set_minus(blocked, held));
+        while (!set_is_empty(lost))
+            self->generation[from][set_pop(&lost)]++;
 
         self->severed[from] = severed;
         self->blocked[from] = blocked;
@@ -157,12 +165,16 @@ bool cuts_are_clean(const struct cuts *self) {
     if (!cuts_any(self))
         return true;
 
+    struct node_set mutual[NODES_MAX];
+    for (uint8_t node = 0; node < self->nodes; node++)
+        mutual[node] = cuts_mutual(self, node);
+
     for (uint8_t a = 0; a < self->nodes; a++) {
-        const struct node_set group = cuts_mutual(self, a);
+        const struct node_set group = mutual[a];
         for (uint8_t b = 0; b < self->nodes; b++) {
             if (cuts_reach(self, a, b) != set_has(group, b))
                 return false;
-            if (set_has(group, b) && !set_equal(cuts_mutual(self, b), group))
+            if (set_has(group, b) && !set_equal(mutual[b], group))
                 return false;
         }
     }
