@@ -116,6 +116,11 @@ struct run_observer {
 
     /* Gets the result, unless the run could not begin, and may change it. */
     void (*end)(void *context, struct run *run, struct run_result *result);
+
+    /* Allows session_stream_step(), which is much faster.  Before the time that it has asked for,
+     * `steer` may then be called only between the simulator's steps.  `after` must not act on the
+     * run, nor rely on violations or on `seq`. */
+    bool streams;
 };
 
 /* Plays the run to its end.  It prints nothing, and any thread may call it.  The observer may be

@@ -36,16 +36,17 @@ enum { SIMULATED_STEPS_PER_POLL = 64 }; /* of run_must_stop() */
 
 struct run {
     struct event_sink sink; /* first, so that on_event() finds the rest */
+    struct event_sink after;
     const struct run_spec *spec;
     struct run_observer observer;
     struct run_result *result;
 
-    struct session session;
     struct rejudge rejudge;
     struct story_teller teller;
     struct trace_file scratch;
     bool has_plain_failure; /* neither an extra demand nor an unplayable line */
     bool is_interrupted;
+    struct session session; /* last, because it is large and run_play() does not clear it */
 };
 
 /* ---- failures ---- */
@@ -94,7 +95,7 @@ static void write_scratch(struct run *self, const struct event *event) {
     const long bytes_max = self->spec->scratch_bytes_max;
     FILE *file = self->scratch.file;
 
-    if (file != NULL && bytes_max > 0 && ftell(file) > bytes_max) {
+    if (bytes_max > 0 && ftell(file) > bytes_max) {
         self->result->was_too_long = true;
         self->scratch.file = NULL;
         (void)remove(self->spec->scratch_trace);
@@ -107,7 +108,8 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     struct run *self = (struct run *)sink;
     const struct monitor *monitor = &self->session.monitor;
 
-    write_scratch(self, event);
+    if (self->scratch.file != NULL)
+        write_scratch(self, event);
     if (self->spec->wants_account)
         teller_event(&self->teller, &monitor->state, event);
     if ((event->kind == EVENT_EXPECT && !event->met) ||
@@ -116,6 +118,12 @@ static void on_event(struct event_sink *sink, const struct event *event) {
 
     if (self->observer.before != NULL)
         self->observer.before(self->observer.context, self, event);
+}
+
+static void after_event(struct event_sink *sink, const struct event *event) {
+    struct run *self = (struct run *)((char *)sink - offsetof(struct run, after));
+    if (self->observer.after != NULL)
+        self->observer.after(self->observer.context, self, event);
 }
 
 /* ---- the result ---- */
@@ -292,14 +300,16 @@ static void step(struct run *self) {
     if (session->engine.stopped)
         session->until_us = TIME_NEVER;
 
+    if (observer->streams && session_stream_step(session, &self->after))
+        return;
+
     struct event event;
     if (session_next(session, ENGINE_BLOCK, &event) != ENGINE_EVENT)
         return;
 
     if (event.kind == EVENT_READY && self->spec->on_started != NULL)
         self->spec->on_started();
-    if (observer->after != NULL)
-        observer->after(observer->context, self, &event);
+    after_event(&self->after, &event);
 }
 
 static void step_to_end(struct run *self) {
@@ -351,6 +361,7 @@ static void play_recording(struct run *self) {
     struct monitor *monitor = &self->session.monitor;
     struct err_info info = { "" };
 
+    memset(&self->session, 0, sizeof self->session);
     monitor_init(monitor, &spec->header, &self->sink);
     monitor->strict_liveness = requires_liveness(spec->required);
     self->rejudge = (struct rejudge){ .source = spec->recording, .monitor = monitor };
@@ -365,14 +376,16 @@ static void play_recording(struct run *self) {
 
 void run_play(const struct run_spec *spec, const struct run_observer *observer,
               struct run_result *out) {
-    struct run *self = calloc(1, sizeof *self);
+    struct run *self = malloc(sizeof *self);
     if (self == NULL) {
         run_result_of_error(ERR_NO_MEMORY, NULL, out);
         return;
     }
 
     *out = (struct run_result){ .property = PROPERTY_COUNT };
+    memset(self, 0, offsetof(struct run, session));
     self->sink.put = on_event;
+    self->after.put = after_event;
     self->spec = spec;
     self->result = out;
     if (observer != NULL)

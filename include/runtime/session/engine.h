@@ -64,6 +64,12 @@ void engine_close(struct engine *self);
 enum engine_answer engine_next(struct engine *self, int64_t until_us, enum engine_wait wait,
                                struct event *out);
 
+/* Runs the next step of an unpaced simulator, and passes its events straight to `sink`, which must
+ * not call into the engine.  Returns false if events are still queued, the engine has stopped or
+ * failed, before_us is TIME_NEVER, or no step is due before it.  In the last case, time advances
+ * to just before it. */
+bool engine_stream_step(struct engine *self, int64_t before_us, struct event_sink *sink);
+
 /* Returns the source's current time; for a trace, that of the last event read. */
 int64_t engine_now_us(const struct engine *self);
 

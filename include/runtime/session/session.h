@@ -40,13 +40,8 @@ struct session {
     struct event_sink *to;  /* borrowed, or NULL: gets each event before the state does */
     struct trace_header header;
     struct engine engine;
-    struct monitor monitor;
     struct player player;
     const struct scenario *scenario; /* that it was opened with */
-    struct session_expect {          /* judged while the scenario goes on */
-        struct player player;        /* count 0: the slot is free */
-        struct scenario_line line;
-    } expect[SESSION_EXPECTS_MAX];
     int expect_count;
     struct trace_file trace;
     FILE *file; /* of the trace; owned unless it is stdout */
@@ -72,12 +67,20 @@ struct session {
     int64_t over_us;  /* when the scenario and for_us were over; TIME_NEVER */
     int64_t until_us; /* the caller may set it: session_next() stops here; TIME_NEVER */
     int64_t now_us;   /* all events up to here have been taken */
-    /* To be handed out: missed deadlines, an event, and the violations that it caused. */
-    struct event pending[1 + 2 * VIOLATIONS_MAX];
     int pending_count, pending_next;
+    bool is_streaming; /* inside session_stream_step(), so events are not queued */
     bool ended;
     enum err err;
     struct err_info info;
+
+    /* The rest is large, so session_open() does not clear it. */
+    struct monitor monitor;
+    struct session_expect {   /* judged while the scenario goes on */
+        struct player player; /* count 0: the slot is free */
+        struct scenario_line line;
+    } expect[SESSION_EXPECTS_MAX];
+    /* To be handed out: missed deadlines, an event, and the violations that it caused. */
+    struct event pending[1 + 2 * VIOLATIONS_MAX];
 };
 
 /* Starts a run, or opens a trace source.  Returns self->err; on failure self->info says why, and
@@ -90,6 +93,13 @@ void session_write(struct session *self, FILE *file);
 /* As engine_next(), but the event is numbered, judged and in the trace.  After END or FAILED the
  * verdict is, too. */
 enum engine_answer session_next(struct session *self, enum engine_wait wait, struct event *out);
+/* A faster alternative to session_next() for a simulation without a scenario: runs one step of the
+ * simulator, and checks each event as it is emitted, without queuing it.  `after` gets the event
+ * once the state includes it, and must not call into the session.  Violations go only to self->to.
+ *
+ * Returns false if anything else is due first or in the same instant, or if the run is of another
+ * kind.  The caller must then call session_next(). */
+bool session_stream_step(struct session *self, struct event_sink *after);
 
 /* Stops the nodes. */
 void session_end(struct session *self);

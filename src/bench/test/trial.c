@@ -104,9 +104,6 @@ static void submit(struct injector *self, const struct command *command) {
 /* Gives the aimed commands that are due.  Once they are over, the plan gets its times and cures. */
 static void give_aimed(struct injector *self) {
     struct command_batch batch;
-    if (self->session->now_us < aim_next_us(&self->aim))
-        return;
-
     aim_act(&self->aim, self->session->now_us, &batch);
     for (int i = 0; i < batch.count; i++)
         submit(self, &batch.command[i]);
@@ -135,8 +132,12 @@ static bool is_needed(const struct injector *self, const struct command *cure) {
 /* Gives the commands that are due.  Returns when the next one is, or TIME_NEVER. */
 static int64_t inject(struct injector *self) {
     const struct fault_plan *plan = &self->plan;
-    if (self->is_aiming)
+    if (self->is_aiming) {
+        const int64_t next_us = aim_next_us(&self->aim);
+        if (self->session->now_us < next_us)
+            return next_us;
         give_aimed(self);
+    }
     if (self->is_aiming)
         return aim_next_us(&self->aim);
 
@@ -194,12 +195,20 @@ static int64_t steer(void *context, struct run *run) {
 
 /* ---- the trial ---- */
 
+/* Leaves out the unused faults, which are most of a plan's size. */
+static void copy_plan(struct fault_plan *to, const struct fault_plan *from) {
+    memcpy(to, from, offsetof(struct fault_plan, fault) + from->count * sizeof from->fault[0]);
+}
+_Static_assert(sizeof(struct fault_plan) ==
+                   offsetof(struct fault_plan, fault) + FAULTS_MAX * sizeof(struct fault),
+               "the faults are the last member of a plan");
+
 void trial_play(struct trial *self, const struct fault_plan *plan, const struct run_spec *spec,
                 struct event_sink *to, struct run_result *result) {
     /* A compound literal would be built on the stack, of which a thread has little. */
     memset(self, 0, sizeof *self);
     self->recovered_us = -1;
-    self->done = *plan;
+    copy_plan(&self->done, plan);
     self->done.count = 0;
     self->done.as_done = true;
 
@@ -211,13 +220,14 @@ void trial_play(struct trial *self, const struct fault_plan *plan, const struct 
 
     injector->trial = self;
     injector->to = to;
-    injector->plan = *plan;
+    copy_plan(&injector->plan, plan);
 
     struct run_spec own = *spec;
     own.header = plan_header(plan, program_version);
     own.skips_messages = plan->programs == NULL;
-    run_play(&own, &(struct run_observer){ injector, before_event, after_event, .steer = steer },
-             result);
+    const struct run_observer observer = { injector, before_event, after_event, .steer = steer,
+                                           .streams = true };
+    run_play(&own, &observer, result);
 
     self->seen = injector->sometimes.seen;
     self->reached = injector->aim.reached;

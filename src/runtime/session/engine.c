@@ -101,6 +101,16 @@ static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, enu
     }
 }
 
+bool engine_stream_step(struct engine *self, int64_t before_us, struct event_sink *sink) {
+    if (buffer_bytes(&self->queue) > 0 || self->stopped || has_failed(self) ||
+        before_us <= self->ring->now_us || before_us == TIME_NEVER)
+        return false;
+
+    const bool has_stepped = sim_step(self->sim, before_us - 1, sink);
+    self->ring->sink = &self->sink;
+    return has_stepped;
+}
+
 void engine_jump(struct engine *self, int64_t t_us) {
     REQUIRE(self->paced);
 

@@ -50,17 +50,22 @@ static void check_trace(struct session *self) {
                              "cannot write the trace: %s", strerror(failure));
 }
 
-/* The monitor's sink: writes a judged event to the trace, passes it to self->to, and queues it
- * for session_next(). */
+/* The monitor's sink: writes a judged event to the trace, queues it for session_next(), and passes
+ * it to self->to. */
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct session *self = (struct session *)sink; /* its first member */
-    trace_file_event(&self->trace, event);
+    if (self->trace.file != NULL) {
+        trace_file_event(&self->trace, event);
+        check_trace(self);
+    }
+
+    if (!self->is_streaming) {
+        ENSURE((size_t)self->pending_count < COUNT_OF(self->pending));
+        self->pending[self->pending_count++] = *event;
+    }
+
     if (self->to != NULL)
         self->to->put(self->to, event);
-    check_trace(self);
-
-    ENSURE((size_t)self->pending_count < COUNT_OF(self->pending));
-    self->pending[self->pending_count++] = *event;
 }
 
 /* Notes what a command that is carried out now means for the end of the run. */
@@ -71,14 +76,11 @@ static void note_command(struct session *self, const struct command *command) {
         self->awaited_command = NULL;
 }
 
-/* Applies the event to the monitor's state; the players see the state before and after.  A recorded
- * event is judged already, so the monitor does not pass it on, and it is queued here. */
-static void fold(struct session *self, const struct event *event) {
+/* Applies the event to the monitor's state.  A recorded event has been checked already, so the
+ * monitor does not pass it on, and it is queued here. */
+static inline void check_event(struct session *self, const struct event *event) {
     ENSURE(event->t_us >= self->now_us);
     self->now_us = event->t_us;
-    player_time(&self->player, event->t_us);
-    for (int i = 0; i < self->expect_count; i++)
-        player_time(&self->expect[i].player, event->t_us);
 
     if (self->recorded) {
         on_event(&self->sink, event);
@@ -91,6 +93,15 @@ static void fold(struct session *self, const struct event *event) {
         note_command(self, &event->command);
     if (self->observes_last_fault)
         observation_event(&self->observation, &self->monitor.state, event);
+}
+
+/* Like check_event(); the players see the state before and after. */
+static void fold(struct session *self, const struct event *event) {
+    player_time(&self->player, event->t_us);
+    for (int i = 0; i < self->expect_count; i++)
+        player_time(&self->expect[i].player, event->t_us);
+
+    check_event(self, event);
 
     player_event(&self->player, event);
     for (int i = 0; i < self->expect_count; i++)
@@ -435,7 +446,7 @@ void session_add_expectation(struct session *self, const char *text, bool is_met
 /* ---- open, next, close ------------------------------------------------------------------ */
 
 enum err session_open(struct session *self, const struct session_options *options) {
-    memset(self, 0, sizeof *self);
+    memset(self, 0, offsetof(struct session, monitor));
     self->sink.put = on_event;
     self->scenario = options->scenario;
     self->until_us = TIME_NEVER;
@@ -457,6 +468,7 @@ enum err session_open(struct session *self, const struct session_options *option
     if (self->err != ERR_NONE) {
         self->info = self->engine.info;
         self->ended = true;
+        memset(&self->monitor, 0, sizeof self->monitor);
         return session_close(self);
     }
 
@@ -602,6 +614,43 @@ enum engine_answer session_next(struct session *self, enum engine_wait wait, str
     }
 
     return ENGINE_EVENT;
+}
+
+/* Receives the events of session_stream_step(). */
+struct stream {
+    struct event_sink sink;
+    struct session *session;
+    struct event_sink *after;
+};
+
+static void on_streamed(struct event_sink *sink, const struct event *event) {
+    const struct stream *stream = (struct stream *)sink; /* its first member */
+    check_event(stream->session, event);
+    stream->after->put(stream->after, event);
+}
+
+/* Is it a simulation in which play() has nothing to do before for_us? */
+static bool can_stream(const struct session *self) {
+    return self->engine.sim != NULL && !self->engine.paced && self->err == ERR_NONE &&
+           self->player.count == 0 && self->expect_count == 0 &&
+           !self->header.subject->has_start_up;
+}
+
+bool session_stream_step(struct session *self, struct event_sink *after) {
+    if (!can_stream(self) || self->pending_next < self->pending_count || signals_pending() != 0)
+        return false;
+
+    self->pending_next = self->pending_count = 0;
+    const int64_t due_us = monitor_time(&self->monitor, self->now_us);
+    if (self->pending_count > 0)
+        return false;
+
+    const int64_t before_us = time_min(due_us, time_min(self->until_us, self->for_us));
+    struct stream stream = { { on_streamed }, self, after };
+    self->is_streaming = true;
+    const bool has_stepped = engine_stream_step(&self->engine, before_us, &stream.sink);
+    self->is_streaming = false;
+    return has_stepped;
 }
 
 void session_end_by_signal(struct session *self, int signal) {

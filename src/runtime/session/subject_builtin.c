@@ -17,7 +17,7 @@
 
 static enum err simulate(const struct trace_header *header, struct event_sink *sink,
                          struct sim **out, struct err_info *info) {
-    *out = calloc(1, sizeof **out);
+    *out = malloc(sizeof **out);
     if (*out == NULL)
         return err_describe(info, ERR_NO_MEMORY, "out of memory for the simulator");
 

@@ -27,10 +27,11 @@ static void write_line(struct trace_file *self, const struct text *line) {
 }
 
 void trace_file_begin(struct trace_file *self, const struct trace_header *header, FILE *file) {
-    struct text line = text_local(TRACE_LINE_BYTES);
     *self = (struct trace_file){ .file = file, .header = header };
     if (file == NULL)
         return;
+
+    struct text line = text_local(TRACE_LINE_BYTES);
     jsonl_write_header(header, &line);
     write_line(self, &line);
 }
@@ -45,9 +46,10 @@ void trace_file_event(struct trace_file *self, const struct event *event) {
 }
 
 void trace_file_end(struct trace_file *self, const struct trace_verdict *verdict) {
-    struct text line = text_local(TRACE_LINE_BYTES);
     if (self->file == NULL)
         return;
+
+    struct text line = text_local(TRACE_LINE_BYTES);
     jsonl_write_verdict(verdict, self->header, &line);
     write_line(self, &line);
 }

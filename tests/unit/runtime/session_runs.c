@@ -263,6 +263,60 @@ TEST(a_run_that_is_ended_early_has_all_its_events_and_a_verdict_in_its_trace) {
     free(trace);
 }
 
+static uint64_t streamed_events;
+
+static void count_streamed(struct event_sink *sink, const struct event *streamed) {
+    assert_int_equal(session.monitor.state.now_us, streamed->t_us);
+    streamed_events++;
+}
+
+/* Gives the command as soon as 1 s is reached, and stops at the first violation, as `test` does.
+ * The caller frees the trace. */
+static char *trace_of(const char *setup, const struct command *command, bool streams) {
+    char *trace = NULL;
+    size_t length;
+    open_session(setup, (struct session_options){ .for_us = 4 * US_PER_S });
+    session_write(&session, open_memstream(&trace, &length));
+    session.until_us = US_PER_S;
+    streamed_events = 0;
+
+    while (!session.ended) {
+        if (session.now_us >= session.until_us) {
+            engine_submit(&session.engine, command, 1);
+            session.until_us = TIME_NEVER;
+        }
+        if (session.monitor.verdict.violations > 0)
+            session_end(&session);
+        if (!streams || !session_stream_step(&session, &(struct event_sink){ count_streamed }))
+            session_next(&session, ENGINE_BLOCK, &event);
+    }
+
+    assert_int_equal(session_close(&session), ERR_NONE);
+    return trace;
+}
+
+static void expect_same_trace(const char *setup, enum command_kind kind, int exit) {
+    const struct command command = { .kind = kind, .who = set_of(0) };
+    char *queued = trace_of(setup, &command, false);
+    char *streamed = trace_of(setup, &command, true);
+    assert_true(text_equal(queued, streamed));
+    assert_int_equal(session.monitor.verdict.exit, exit);
+    free(queued);
+    free(streamed);
+}
+
+TEST(streaming_gives_the_same_trace_as_queuing) {
+    expect_same_trace(THREE "quorum none\n", COMMAND_ISOLATE, EXIT_VIOLATED);
+    expect_same_trace(THREE "max-downtime 100ms\n", COMMAND_KILL, EXIT_VIOLATED);
+    expect_same_trace(THREE, COMMAND_KILL, EXIT_HOLDS);
+    assert_true(streamed_events > session.monitor.verdict.events / 2);
+}
+
+TEST(a_run_with_a_scenario_is_not_streamed) {
+    expect_same_trace(THREE "2s revive A\n", COMMAND_KILL, EXIT_HOLDS);
+    assert_int_equal(streamed_events, 0);
+}
+
 /* ---- as in the dashboard ---- */
 
 static void open_interactive(const char *text) {
