@@ -113,10 +113,12 @@ def run(command):
 def search(arguments, nth_range):
     """Returns the CPU time until a violation and the search that has found it, or CAP_S and None."""
     first = 1 + nth_range * SEEDS_APART
+    is_model_only = ("--only", "model") in zip(arguments, arguments[1:])
+    seeds = [] if is_model_only else ["--seeds", f"{first}..{first + SEEDS_APART - 1}"]
     with tempfile.TemporaryDirectory() as kept:
         result, spent_s = run([
             RINGLEADER, "test", "--set", "shrink=no", "--keep", kept, "--time", "60m", "--jobs", "1",
-            "--seeds", f"{first}..{first + SEEDS_APART - 1}", "--format", "json", *arguments])
+            *seeds, "--format", "json", *arguments])
 
     failed = next((entry for entry in result["runs"] if entry["exit"] == 1), None)
     if not failed or spent_s > CAP_S:
