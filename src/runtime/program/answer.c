@@ -171,7 +171,7 @@ static enum answer_end read_slow_answer(struct answer *self, struct process *pro
         const int64_t left_ns =
             wait->timeout_ns - wait->spent_ns - own_time_read_ns(&wait->own_time);
         const bool is_over = left_ns <= 0 || real_ns >= longest_wait_ns(process, wait->timeout_ns);
-        if (wait->timeout_ns > ANSWER_STEP_NS && real_ns >= ANSWER_STEP_NS)
+        if (wait->timeout_ns > ANSWER_STEP_NS && wait->timeout_ns - left_ns >= ANSWER_STEP_NS)
             answer_note_slow_init(process->launcher);
 
         /* Even if it is over: the answer may have come while we ourselves waited for a core. */
