@@ -25,6 +25,9 @@ struct judge_stability {
     uint8_t prompter;     /* whose message the leader is answering, or NODE_NONE */
     int64_t lease_us;     /* the end of its lease, as last reported; or TIME_NEVER */
     int64_t commanded_us; /* when a fault last began or ended */
+    int64_t elected_us;   /* since when the leader has been watched */
+    int64_t wakeups;      /* how often its timer has fired since then */
+    uint8_t defector;     /* a follower that started a later term without cause, or NODE_NONE */
     struct seen_timers timers;
     struct watched_node {
         bool is_settled;       /* it follows the leader, and its timers have seen no fault */
@@ -33,6 +36,9 @@ struct judge_stability {
         int64_t delay_us;      /* of its link with the leader, both ways together */
         uint32_t term;         /* as last reported */
         int64_t term_us;       /* when it entered that */
+        bool is_loyal;         /* it follows the leader, and has sent nothing on a timer since */
+        uint8_t sender;        /* of the last message that it received */
+        int64_t received_us;   /* when that arrived; TIME_PAST once its timer has fired */
         bool gets_heartbeats;  /* the leader has sent it a heartbeat */
         int heartbeats;        /* how many of those since quiet_us have arrived */
         uint64_t heartbeat_id; /* the one that is on its way and will count, or 0 */

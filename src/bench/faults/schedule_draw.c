@@ -45,6 +45,8 @@ enum {
     OUTAGE_LEAST_TENTHS = 100,
     OUTAGE_MOST_TENTHS = 500,
     STABILITY_EVERY = 3,
+    SLOW_ELECTIONS_EVERY = 5,
+    SLOW_FAILOVERS = 2,
     SLOW_RETURNS_EVERY = 7,
     SLOW_TURNS_EVERY = 13,
     SCATTERED_EVERY = 2, /* of the built-in election */
@@ -749,6 +751,27 @@ static struct schedule draw_slow_returns(struct rng *rng, const struct draw_menu
     return schedule;
 }
 
+/* For L3 (stability): a round trip takes about as long as an election timeout, so nodes ask again
+ * before they are answered, and answers still arrive when the election is over.  Any further fault
+ * would excuse the winner, so it is left alone until they have.  Then a quick restart of the leader
+ * starts the next election. */
+static struct schedule draw_slow_elections(struct rng *rng, const struct draw_menu *menu) {
+    const int percent = draw_between(rng, 20, 160);
+    struct schedule schedule = { .count = SLOW_FAILOVERS + 1 };
+
+    for (int i = 0; i < schedule.count; i++) {
+        schedule.fault[i] = (struct aimed_fault){
+            .form = fault_form_named(menu->subject, i < SLOW_FAILOVERS ? "kill" : "nothing"),
+            .target = TARGET_LEADER,
+            .moment = MOMENT_SETTLED,
+            .delay_tenths = 2 * percent * TENTHS_PER_P / 100,
+        };
+    }
+
+    slow_down(&schedule, menu, percent);
+    return schedule;
+}
+
 /* For safety: answers come just before a timeout, or just after it. */
 static struct schedule draw_slow_turns(struct rng *rng, const struct draw_menu *menu) {
     struct schedule schedule = draw_turns(rng, menu);
@@ -784,6 +807,8 @@ struct schedule schedule_draw(const struct draw_menu *menu, uint64_t seed) {
         drawn.schedule = draw_slow_returns(&rng, menu);
     else if (menu->tests_stability && seed % STABILITY_EVERY == 0)
         drawn.schedule = draw_returns(&rng, menu);
+    else if (may_be_slow && menu->tests_stability && seed % SLOW_ELECTIONS_EVERY == 0)
+        drawn.schedule = draw_slow_elections(&rng, menu);
     else if (!menu->has_turns || (seed % EPISODES_EVERY == 0 && !menu->leaves_faults))
         drawn.schedule = draw_episodes(&rng, menu, seed);
     else if (menu->subject->has_known_rules && seed % SCATTERED_EVERY == 0 && !menu->leaves_faults)

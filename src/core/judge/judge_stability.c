@@ -19,6 +19,10 @@
  * A constant delay is no fault if the timers that the run has shown leave room for it.  A change of
  * the delay is one, since it leaves a gap between two heartbeats.
  *
+ * A longer delay excuses timeouts, and nothing else.  So even a leader without backers must not
+ * lose its place merely because it, or a node that follows it, receives a message while no later
+ * term exists.  Typically that is a late answer from the election that it has just won.
+ *
  * A node that only votes need not know who leads: it backs a leader that reaches it.  Where only
  * such nodes vote, a rival may decide by its own clock that the lease is over, so all clocks count.
  */
@@ -43,17 +47,18 @@
 
 enum {
     SETTLING_HEARTBEATS = 2,
-    SETTLING_HOPS = 200, /* for a follower that gets no heartbeats */
-    ROUND_TRIP_HOPS = 3, /* there and back, and one to spare */
+    SETTLING_HOPS = 200,     /* for a follower that gets no heartbeats */
+    ROUND_TRIP_HOPS = 3,     /* there and back, and one to spare */
+    TIMEOUT_WAKEUPS_MIN = 2, /* a leader wakes at least so often before its quorum can time out */
 };
 
 void judge_stability_init(struct monitor *monitor) {
     struct judge_stability *self = &monitor->stability;
-    *self = (struct judge_stability){ .leader = NODE_NONE,
-                                      .prompter = NODE_NONE,
-                                      .doubted_us = TIME_PAST };
+    *self = (struct judge_stability){
+        .leader = NODE_NONE, .prompter = NODE_NONE, .defector = NODE_NONE, .doubted_us = TIME_PAST
+    };
     for (uint8_t i = 0; i < NODES_MAX; i++)
-        self->node[i].quiet_us = TIME_PAST;
+        self->node[i].quiet_us = self->node[i].received_us = TIME_PAST;
 }
 
 static bool is_polled(const struct monitor *monitor) {
@@ -125,33 +130,38 @@ static bool is_healthy(const struct monitor *monitor, uint8_t at) {
            !set_has(self->mute, at) && keeps_time(state, at);
 }
 
-static struct node_set healthy_nodes(const struct monitor *monitor) {
-    struct node_set healthy = SET_EMPTY;
-    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
-        if (is_healthy(monitor, i))
-            healthy = set_with(healthy, i);
-    }
-
-    return healthy;
-}
-
-/* Is a fault at work in this node, or on its link with the leader? */
-static bool has_fault(const struct monitor *monitor, uint8_t at) {
+/* Is the node healthy, and its link with the leader at worst slow? */
+static bool is_connected(const struct monitor *monitor, uint8_t at) {
     const struct state *state = &monitor->state;
     const uint8_t leader = monitor->stability.leader;
     if (!is_healthy(monitor, at))
-        return true;
-
-    if (leader == NODE_NONE || at == leader)
         return false;
 
-    const int64_t delay_us = delay_to_leader_us(monitor, at);
-    if (delay_us > 0 &&
-        !seen_timers_allow(&monitor->stability.timers, delay_us + 2 * state->elect.timers.hop_us))
+    if (leader == NODE_NONE || at == leader)
         return true;
 
-    return set_has(state->obstructed, at) || set_has(state->obstructed, leader) ||
-           !(state_is_reliable(state, leader, at) && state_is_reliable(state, at, leader));
+    return !set_has(state->obstructed, at) && !set_has(state->obstructed, leader) &&
+           state_is_reliable(state, leader, at) && state_is_reliable(state, at, leader);
+}
+
+/* Is the node connected, with a delay that the timers leave room for? */
+static bool is_fault_free(const struct monitor *monitor, uint8_t at) {
+    const int64_t delay_us = delay_to_leader_us(monitor, at);
+    const int64_t hops_us = 2 * monitor->state.elect.timers.hop_us;
+
+    return is_connected(monitor, at) &&
+           (delay_us == 0 || seen_timers_allow(&monitor->stability.timers, delay_us + hops_us));
+}
+
+static struct node_set nodes_where(const struct monitor *monitor,
+                                   bool (*holds)(const struct monitor *monitor, uint8_t at)) {
+    struct node_set nodes = SET_EMPTY;
+    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+        if (holds(monitor, i))
+            nodes = set_with(nodes, i);
+    }
+
+    return nodes;
 }
 
 /* Disturbs each node in which a fault is at work, or was until this event. */
@@ -161,7 +171,7 @@ static void note_faults(struct monitor *monitor) {
     self->faulty = SET_EMPTY;
 
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
-        if (has_fault(monitor, i))
+        if (!is_fault_free(monitor, i))
             self->faulty = set_with(self->faulty, i);
 
         const int64_t delay_us = delay_to_leader_us(monitor, i);
@@ -211,6 +221,7 @@ static void on_send(struct monitor *monitor, const struct event *event) {
     struct watched_node *sender = &self->node[event->from], *receiver = &self->node[event->to];
     sender->flying++;
     sender->last_id = event->id;
+    sender->is_loyal &= sender->received_us == event->t_us;
     if (!is_trusted(self, event->from))
         doubt_messages(sender);
     if (event->from != self->leader || event->to == self->prompter)
@@ -241,6 +252,8 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
         return;
     }
 
+    receiver->sender = event->from;
+    receiver->received_us = event->t_us;
     if (event->to == self->leader)
         self->prompter = event->from;
     if (is_doubtful) {
@@ -270,10 +283,12 @@ static void watch_leader(struct monitor *monitor) {
         self->is_excused = false;
 
     self->leader = leader;
-    self->prompter = NODE_NONE;
+    self->prompter = self->defector = NODE_NONE;
+    self->elected_us = state->now_us;
+    self->wakeups = 0;
     disturb_all(monitor);
     for (uint8_t i = 0; i < state->elect.nodes; i++)
-        self->node[i].gets_heartbeats = false;
+        self->node[i].gets_heartbeats = self->node[i].is_loyal = false;
 }
 
 /* Does the node follow the leader in its term, as far as it reports such things? */
@@ -309,7 +324,7 @@ static struct node_set settle(struct monitor *monitor) {
 
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
         struct watched_node *node = &self->node[i];
-        if (i == self->leader || has_fault(monitor, i))
+        if (i == self->leader || !is_fault_free(monitor, i))
             continue;
 
         if (!follows_leader(monitor, i)) {
@@ -369,28 +384,86 @@ static void add_backers(struct monitor *monitor) {
     self->was_judged = true;
 }
 
-/* Call when the leader steps down on its own timer.  No late vote is to blame for that.  So if no
- * fault has begun or ended in its term, its voters back it although they have not settled. */
-static void back_by_voters(struct monitor *monitor) {
-    struct judge_stability *self = &monitor->stability;
+/* ---- a leader that has no backers yet ---- */
+
+/* Returns the leader and those of `eligible` that are in its term, if they are a majority and no
+ * fault has begun or ended in that term.  Otherwise returns the empty set. */
+static struct node_set term_majority(const struct monitor *monitor, struct node_set eligible) {
+    const struct judge_stability *self = &monitor->stability;
     const struct state *state = &monitor->state;
     const struct watched_node *leader = &self->node[self->leader];
     if (self->is_excused || leader->term == TERM_NONE || leader->term_us <= self->commanded_us)
-        return;
+        return SET_EMPTY;
 
     struct node_set voters = SET_EMPTY;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        const bool is_in_term =
-            state->node[i].role == ROLE_FOLLOWER && state->node[i].term == leader->term;
-        if ((is_in_term || i == self->leader) && !has_fault(monitor, i))
+        const struct watched_node *node = &self->node[i];
+        const bool follows = node->is_loyal || state->node[i].role == ROLE_FOLLOWER;
+        if (set_has(eligible, i) && node->term == leader->term && (follows || i == self->leader))
             voters = set_with(voters, i);
     }
 
-    if (set_has(set_and(voters, state_participants(state)), self->leader) &&
-        state_is_majority(state, voters)) {
-        self->backers = voters;
-        self->backed_us = leader->term_us;
+    const bool has_leader = set_has(set_and(voters, state_participants(state)), self->leader);
+    return has_leader && state_is_majority(state, voters) ? voters : SET_EMPTY;
+}
+
+/* Call when the leader steps down on its own timer.  No late vote is to blame for that, so its
+ * voters back it although they have not settled. */
+static void back_by_voters(struct monitor *monitor) {
+    struct judge_stability *self = &monitor->stability;
+    self->backers = term_majority(monitor, nodes_where(monitor, is_fault_free));
+    self->backed_us = self->node[self->leader].term_us;
+    self->was_judged |= !set_is_empty(self->backers);
+}
+
+/* A lease may be much shorter than an election timeout. */
+static bool is_lease_expiring(const struct monitor *monitor) {
+    return monitor->stability.lease_us <= monitor->state.now_us + round_trip_us(monitor);
+}
+
+/* Is the node handling a message that cannot justify an end of the leader's term? */
+static bool handles_harmless_message(const struct monitor *monitor, uint8_t at) {
+    const struct judge_stability *self = &monitor->stability;
+    const struct watched_node *node = &self->node[at];
+    if (node->received_us != monitor->state.now_us || is_lease_expiring(monitor))
+        return false;
+
+    /* A sender that has crashed, or waits for its disk, may not have reported its term. */
+    if (!is_healthy(monitor, node->sender) || self->node[node->sender].term == TERM_NONE)
+        return false;
+
+    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+        if (term_is_newer(self->node[i].term, self->node[self->leader].term))
+            return false;
+    }
+
+    return !set_is_empty(term_majority(monitor, nodes_where(monitor, is_connected)));
+}
+
+/* Checks why the leader has stepped down into `term`. */
+static void check_step_down(struct monitor *monitor, uint32_t term) {
+    struct judge_stability *self = &monitor->stability;
+    const struct watched_node *leader = &self->node[self->leader];
+    const char *name = node_name(self->leader);
+
+    /* A program may notice on any input that its check-quorum timeout has passed. */
+    const bool may_have_timed_out = term == leader->term && self->wakeups >= TIMEOUT_WAKEUPS_MIN;
+
+    if (self->timers.node[self->leader].is_woken) {
+        if (term == leader->term)
+            back_by_voters(monitor);
+    } else if (!may_have_timed_out && handles_harmless_message(monitor, self->leader)) {
         self->was_judged = true;
+        violations_add(&monitor->found, PROPERTY_L3,
+                       "%s stopped leading after a message from %s, although it had a majority "
+                       "and no other node had a later term",
+                       name, node_name(leader->sender));
+    } else if (self->defector != NODE_NONE && term == self->node[self->defector].term) {
+        self->was_judged = true;
+        violations_add(&monitor->found, PROPERTY_L3,
+                       "%s stopped leading because its follower %s started a new term without "
+                       "having timed out",
+                       name, node_name(self->defector));
     }
 }
 
@@ -398,14 +471,40 @@ static void note_term(struct monitor *monitor, const struct event *event) {
     struct judge_stability *self = &monitor->stability;
     struct watched_node *node = &self->node[event->node];
 
+    if (event->node == self->leader && event->role != ROLE_LEADER && set_is_empty(self->backers))
+        check_step_down(monitor, event->term);
+    else if (node->is_loyal && event->role == ROLE_CANDIDATE &&
+             term_is_newer(event->term, node->term) &&
+             handles_harmless_message(monitor, event->node))
+        self->defector = event->node;
+
     if (event->term != node->term) {
         node->term = event->term;
         node->term_us = event->t_us;
-    } else if (event->node == self->leader && event->role != ROLE_LEADER &&
-               self->timers.node[event->node].is_woken && set_is_empty(self->backers)) {
-        back_by_voters(monitor);
+        node->is_loyal = false;
     }
 }
+
+/* A node that names the leader before a heartbeat can have arrived has only voted for it. */
+static void on_follow(struct monitor *monitor, const struct event *event) {
+    struct judge_stability *self = &monitor->stability;
+    const uint8_t leader = self->leader;
+
+    self->node[event->node].is_loyal =
+        leader != NODE_NONE && event->leader == leader && event->node != leader &&
+        event->term == self->node[leader].term &&
+        event->t_us > self->elected_us + monitor->state.delay_us[leader][event->node];
+}
+
+static void on_alarm(struct judge_stability *self, uint8_t at) {
+    self->node[at].received_us = TIME_PAST;
+    if (at == self->leader) {
+        self->prompter = NODE_NONE;
+        self->wakeups++;
+    }
+}
+
+/* ---- nodes that return ---- */
 
 /* A node that was down when the backing began may have stored a later term that it had rightly
  * begun.  Its first report tells. */
@@ -469,11 +568,10 @@ static bool describe_loss(const struct monitor *monitor, struct text *out) {
     return false;
 }
 
-/* A lease may be much shorter than an election timeout.  If it runs out, any delay may be to blame.
- */
+/* If the lease runs out, any delay may be to blame. */
 static void excuse_late_renewal(struct monitor *monitor) {
     struct judge_stability *self = &monitor->stability;
-    if (self->lease_us > monitor->state.now_us + round_trip_us(monitor))
+    if (!is_lease_expiring(monitor))
         return;
 
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
@@ -514,8 +612,10 @@ static void note_event(struct monitor *monitor, const struct event *event) {
             on_send(monitor, event);
         else
             on_arrival(monitor, event);
-    } else if (event->kind == EVENT_ALARM && event->node == self->leader) {
-        self->prompter = NODE_NONE;
+    } else if (event->kind == EVENT_ALARM) {
+        on_alarm(self, event->node);
+    } else if (event->kind == EVENT_FOLLOW) {
+        on_follow(monitor, event);
     } else if (event->kind == EVENT_COMMAND) {
         on_command(monitor, &event->command);
     } else if (event->kind == EVENT_ROLE) {
@@ -546,7 +646,7 @@ void judge_stability_event(struct monitor *monitor, const struct event *event) {
 
     note_event(monitor, event);
     if (!is_polled(monitor))
-        seen_timers_event(&self->timers, &monitor->state, healthy_nodes(monitor), event);
+        seen_timers_event(&self->timers, &monitor->state, nodes_where(monitor, is_healthy), event);
     if (event->kind == EVENT_READY)
         on_ready(monitor);
     if (!state_is_ready(&monitor->state))

@@ -171,6 +171,55 @@ TEST(a_new_leader_may_give_up_by_itself_only_after_a_fault_or_without_its_voters
     }
 }
 
+TEST(no_delay_excuses_a_leader_that_starts_a_new_term_on_a_late_answer) {
+    elect_a_slowly(200, false);
+    JUDGE("750 A wakes\n800 A wakes\n810 B sends to A\n820 A gets from B\n"
+          "820 A is candidate in term 3 => L3\n"
+          "820 details => stability: A stopped leading after a message from B, although it had a "
+          "majority and no other node had a later term\n");
+}
+
+TEST(a_new_leader_may_step_down_on_a_message_only_for_a_reason) {
+    static const char *const reasons[] = {
+        "A wakes", /* for the second time, so its quorum may have timed out */
+        "B is follower in term 3",
+        "B is candidate in term 2",
+        "A leases term 2 until 820",
+        "delay 201ms",
+        "resign A",
+        "note no reason",
+    };
+
+    for (size_t i = 0; i < COUNT_OF(reasons); i++) {
+        elect_a_slowly(200, false);
+        JUDGE("750 A wakes\n800 %s\n810 B sends to A\n820 A gets from B\n", reasons[i]);
+        JUDGE("820 A is follower in term 2%s\n", i + 1 == COUNT_OF(reasons) ? " => L3" : "");
+    }
+}
+
+TEST(a_follower_of_a_new_leader_may_start_a_term_only_after_a_timeout) {
+    static const struct {
+        int follows_ms;
+        bool times_out;
+        const char *verdict;
+    } rows[] = {
+        { 905, false, " => L3" },
+        { 905, true, "" },
+        { 800, false, "" }, /* before any heartbeat can have arrived */
+    };
+
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+        elect_a_slowly(200, false);
+        JUDGE("%d B follows A in term 2\n", rows[i].follows_ms);
+        if (rows[i].times_out)
+            JUDGE("910 B wakes\n910 B sends to C\n");
+
+        JUDGE("915 A sends to B\n920 B gets from A\n920 B sends to A\n"
+              "920 B is candidate in term 3\n1125 A gets from B\n");
+        JUDGE("1125 A is follower in term 3%s\n", rows[i].verdict);
+    }
+}
+
 TEST(what_is_told_excuses_the_leader_for_as_long_as_it_leads) {
     static const char *const commands[] = { "resign A", "tell C {\"type\":\"stand\"}" };
     for (size_t i = 0; i < COUNT_OF(commands); i++) {
