@@ -44,6 +44,7 @@ struct test_request {
     struct run_spec spec;            /* with `required`, and the header for nodes.first */
     struct campaign_limits limits;   /* with the deadline, unless there is none */
     int64_t time_us;                 /* from the start to that; or TIME_NEVER */
+    int64_t first_run_deadline_us;   /* replaces that deadline for the first simulated seed */
     unsigned searches;               /* a bit for each enum test_search */
 
     struct number_range nodes, seeds; /* position 0 is seeds.first */

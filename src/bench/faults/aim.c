@@ -32,9 +32,6 @@ enum {
     STEADY_RENEWALS = 2, /* after which a leader is taken to stay, unless it is struck */
     TURNS_TAIL_TENTHS = 3,
     EPISODES_TAIL_TENTHS = 15,
-    /* A program without `memory` may need new processes for each run, so that had better be long.
-     * The built-in election gets as many. */
-    SCHEDULES_WITHOUT_MEMORY = 3,
 };
 
 static int64_t tenths_us(const struct aim *self, int tenths) {
@@ -337,11 +334,7 @@ void aim_begin(struct aim *self, const struct fault_plan *plan, const struct sta
     for (int node = 0; node < NODES_MAX; node++)
         self->revive_us[node] = TIME_NEVER;
 
-    self->schedule_count = 1;
-    if (options->faults_us > 0)
-        self->schedule_count = FAULTS_MAX;
-    else if (!options->profile.has_memory && !plan->leaves_faults)
-        self->schedule_count = SCHEDULES_WITHOUT_MEMORY;
+    self->schedule_count = plan_count_schedules(plan);
 
     uint64_t seed = ~plan->seed - plan->part.variation; /* the run uses the plain seed */
     rng_init(&self->rng, rng_splitmix64(&seed));

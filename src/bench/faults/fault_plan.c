@@ -26,6 +26,13 @@
 
 enum { LASTING_EVERY = 3 }; /* of so many runs of the built-in election, one leaves faults */
 
+enum {
+    FIRST_SEED_NODES = 3,
+    /* A program without `memory` may need new processes for each run, so that had better be long.
+     * The built-in election gets as many. */
+    SCHEDULES_WITHOUT_MEMORY = 3,
+};
+
 /* With an amount of 0, DELAY, LOSS and the like switch their fault off. */
 static void add_cure(struct fault_plan *self, enum command_kind kind) {
     REQUIRE(self->count < FAULTS_MAX);
@@ -70,6 +77,17 @@ static uint8_t draw_size(struct rng *rng, const struct plan_options *options) {
     return nodes;
 }
 
+/* Starting a process can take long, so the runs of programs begin small.  Returns `value`, but at
+ * most `first` for seed 1, and one more for each further seed.  Only the seed decides, and not its
+ * place in the search, so that it repeats its run when given alone. */
+static uint8_t ramp_up(const struct fault_plan *self, uint8_t first, uint8_t value) {
+    const uint64_t steps = self->seed > 0 ? self->seed - 1 : 0;
+    if (self->programs == NULL || value <= first || steps >= (uint64_t)(value - first))
+        return value;
+
+    return (uint8_t)(first + steps);
+}
+
 /* Half of the rings are in the order of the names, and the others shuffled (Fisher-Yates). */
 static void draw_ring(struct rng *rng, uint8_t nodes, uint8_t ring[NODES_MAX]) {
     for (uint8_t i = 0; i < nodes; i++)
@@ -95,7 +113,8 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
 
     struct rng rng;
     rng_init(&rng, rng_splitmix64(&seed)); /* the run uses the plain seed */
-    const uint8_t nodes = draw_size(&rng, options);
+    const uint8_t first_nodes = (uint8_t)time_max(FIRST_SEED_NODES, options->nodes_min);
+    const uint8_t nodes = ramp_up(self, first_nodes, draw_size(&rng, options));
     draw_ring(&rng, nodes, self->ring);
     elect_ring(&self->config, self->ring, nodes);
     self->config.policy = options->policy;
@@ -105,6 +124,15 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
     self->leaves_faults = options->leaves_faults;
     if (options->programs == NULL && options->faults_us == 0)
         self->leaves_faults |= rng_below(&rng, LASTING_EVERY) == 0;
+}
+
+int plan_count_schedules(const struct fault_plan *self) {
+    if (self->aimed->faults_us > 0)
+        return FAULTS_MAX;
+    if (self->aimed->profile.has_memory || self->leaves_faults)
+        return 1;
+
+    return ramp_up(self, 1, SCHEDULES_WITHOUT_MEMORY);
 }
 
 /* ---- a finished plan ---------------------------------------------------------------- */

@@ -70,6 +70,9 @@ struct plan_options {
 /* Draws the cluster of a seed.  The same options and seed always give the same plan. */
 void plan_draw(struct fault_plan *self, const struct plan_options *options, uint64_t seed);
 
+/* Returns how many schedules of faults the run has at most, one after the other. */
+int plan_count_schedules(const struct fault_plan *self);
+
 /* Adds, at calm_us, the commands that end the faults: all, unless it `leaves_faults`. */
 void plan_add_cures(struct fault_plan *self);
 

@@ -138,8 +138,12 @@ static void play_series(struct seed_series *series) {
     if (series->is_over || !wants(&series->campaign, NULL))
         return;
 
+    struct campaign_limits limits = self->request->limits;
+    if (self->passing.due + self->lasting.due == 1)
+        limits.deadline_us = self->request->first_run_deadline_us;
+
     programs_launcher.pool = self->reuses ? self->pool : NULL;
-    campaign_play(&series->campaign, &self->request->limits);
+    campaign_play(&series->campaign, &limits);
     programs_launcher.pool = NULL;
 
     if (series->campaign.ending == ENDING_ERROR)
@@ -179,6 +183,11 @@ static void rewind_rounds(struct random_search *self) {
 static void play_round(struct random_search *self, int round) {
     if (round == 0) {
         struct seed_series *first = self->passing.is_over ? &self->lasting : &self->passing;
+
+        /* The first seed runs alone, so that no other competes with it for a busy machine. */
+        first->due = 1;
+        play_series(first);
+
         first->due = FIRST_SEEDS;
         play_series(first);
         return;

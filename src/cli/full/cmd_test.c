@@ -28,6 +28,7 @@
 #include "systems/subject/trace/setup.h"
 
 #define SIMULATED_TIME_S 30
+#define FIRST_RUN_TIME_S 300 /* without --time, so that even a busy machine completes one run */
 #define CLUSTERS_TIME_MINUTES 10
 #define CLUSTERS_TIME_PERIODS 60 /* of --every, if that is longer */
 
@@ -247,8 +248,12 @@ static int test_main(const struct options *options) {
     if (refusal != EXIT_HOLDS)
         return refusal;
 
-    if (request.time_us != TIME_NEVER)
-        request.limits.deadline_us = clock_now_us() + request.time_us;
+    if (request.time_us != TIME_NEVER) {
+        const int64_t now_us = clock_now_us();
+        request.limits.deadline_us = now_us + request.time_us;
+        request.first_run_deadline_us =
+            now_us + options_us(options, "time", FIRST_RUN_TIME_S * US_PER_S);
+    }
 
     const struct reporter_request output = options_reporter(options);
     return test_play(&request, &output);
