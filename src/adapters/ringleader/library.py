@@ -1,5 +1,6 @@
 """Drivers and parsers that need not be installed."""
 
+import gc
 import importlib
 import importlib.util
 from functools import cached_property
@@ -37,7 +38,15 @@ class Library:
 
     @cached_property
     def module(self) -> ModuleType:
-        module = importlib.import_module(self._name)
+        # A run starts dozens of short processes. Scanning a driver's objects, which all stay
+        # alive, would take a fifth of their CPU time.
+        gc.disable()
+        try:
+            module = importlib.import_module(self._name)
+            gc.freeze()
+        finally:
+            gc.enable()
+
         for name in self._errors:
             add_failure(attrgetter(name)(module))
         return module
