@@ -214,10 +214,19 @@ static enum write_fate fate_of(const void *context, size_t number) {
 
 /* ---- reading ---------------------------------------------------------------------------- */
 
-void clients_want_read(struct clients *self) {
+static void want_read_after(struct clients *self, int64_t delay_us) {
     self->wanted_us = self->now_us;
+    self->due_us = time_max(self->due_us, self->now_us + delay_us);
     if (self->reading.judged == 0)
         self->reading = (struct reading){ .judged = 0 };
+}
+
+void clients_want_read(struct clients *self) {
+    want_read_after(self, READ_AFTER_US);
+}
+
+void clients_want_prompt_read(struct clients *self) {
+    want_read_after(self, REPLICATION_US);
 }
 
 void clients_read_apart(struct clients *self, struct node_set leaders) {
@@ -240,16 +249,16 @@ static bool is_late(const struct clients *self) {
 struct node_set clients_next_reads(struct clients *self, struct node_set able,
                                    struct node_set leader) {
     /* A wanted reading begins, with the clients in `able`, once a write has been acknowledged that
-     * was asked for READ_AFTER_US after the fault. */
+     * was asked for after due_us. */
     struct reading *reading = &self->reading;
     struct node_set next = SET_EMPTY;
     if (set_is_empty(reading->readers) && !set_is_empty(self->apart)) {
-        if (self->wanted_us == 0 || self->now_us < self->wanted_us + READ_AFTER_US)
+        if (self->wanted_us == 0 || self->now_us < self->due_us)
             return next;
         *reading = (struct reading){ self->apart, self->apart, .begun_us = self->now_us,
                                      .until_us = self->now_us - REPLICATION_US };
     } else if (set_is_empty(reading->readers)) {
-        if (self->wanted_us == 0 || self->newest_us < self->wanted_us + READ_AFTER_US)
+        if (self->wanted_us == 0 || self->newest_us < self->due_us)
             return next;
         *reading = (struct reading){ .readers = able,
                                      .leader = leader,

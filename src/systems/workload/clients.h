@@ -69,6 +69,7 @@ struct clients {
     struct lookups lookups;
     int64_t reported_us;   /* when acknowledgements were last emitted */
     int64_t wanted_us;     /* a read back of all up to then is due; 0: none is */
+    int64_t due_us;        /* it begins no earlier */
     struct node_set apart; /* the leaders that are read each on its own; or none */
     struct reading {
         struct node_set readers; /* empty: none is under way */
@@ -104,6 +105,8 @@ void clients_forget(struct clients *self, uint8_t client);
 /* Discards the read under way and asks for a new one.  One whose losses are being reported already
  * goes on. */
 void clients_want_read(struct clients *self);
+/* Likewise when nothing has happened to the cluster, so that only replication is waited for. */
+void clients_want_prompt_read(struct clients *self);
 
 /* From now on only these leaders are read, each on its own and once.  No client writes or
  * looks up any more. */

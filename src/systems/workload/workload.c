@@ -305,10 +305,15 @@ void workload_want_read(struct workload *self) {
 }
 
 void workload_follow_command(struct workload *self, const struct command *command) {
-    self->read_asked |= system_command_kind(command) == SYSTEM_COMMAND_READ;
+    const enum system_command_kind kind = system_command_kind(command);
+    self->read_asked |= kind == SYSTEM_COMMAND_READ;
     if (command_disturbs(command))
         comparison_end_if_complete(&self->comparison, data_members(self->host));
-    workload_want_read(self);
+
+    if (kind == SYSTEM_COMMAND_READ)
+        clients_want_prompt_read(clients_of(self));
+    else
+        workload_want_read(self);
 }
 
 void workload_read_leaders_apart(struct workload *self) {
