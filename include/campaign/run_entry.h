@@ -21,8 +21,8 @@ struct entry *run_entry_add_session(struct results *results, struct session *ses
 /* Adds to results->setup, as both of these do, for a run that may get no entry. */
 void run_entry_note_setup(struct results *results, const struct campaign_run *run);
 
-/* Returns what the subject advises against the failure of a run, as a raw clause, or "". */
-const char *run_remedy(const struct campaign_run *run);
+/* Appends what the subject advises against the failure of a run, if anything, as a clause. */
+void run_remedy(const struct campaign_run *run, struct text *out);
 /* Adds the lines of subject_report.explain(). */
 void run_explain(const struct campaign_run *run, struct text *out);
 /* Writes where and when something has failed, and what. */

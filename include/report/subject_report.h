@@ -64,8 +64,8 @@ struct subject_report {
     void (*describe_setup)(const struct ended_run *run, struct text *out);
     /* Writes lines of whole sentences that belong to the verdict, wherever that is told. */
     void (*explain)(const struct ended_run *run, struct text *out);
-    /* Returns what to change against a violation, as a clause that lies in the header, or "". */
-    const char *(*remedy)(const struct ended_run *run, enum property violated);
+    /* Appends what to change against a violation, if anything, as a clause. */
+    void (*remedy)(const struct ended_run *run, enum property violated, struct text *out);
     /* Adds members to the run's object in JSON. */
     void (*write_result)(const struct ended_run *run, struct writer *out);
     /* That object lacks the outages that follow from the roles alone, since they would mislead. */

@@ -213,13 +213,11 @@ static void describe_remarks(const struct campaign_run *run, struct text *out) {
         describe_unjudged(&verdict->unjudged, out);
 }
 
-const char *run_remedy(const struct campaign_run *run) {
+void run_remedy(const struct campaign_run *run, struct text *out) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
     const struct ended_run ended = ended_run_of(run);
-    if (report->remedy == NULL || run->result.cause != CAUSE_VIOLATION)
-        return "";
-
-    return report->remedy(&ended, run->result.property);
+    if (report->remedy != NULL && run->result.cause == CAUSE_VIOLATION)
+        report->remedy(&ended, run->result.property, out);
 }
 
 void run_explain(const struct campaign_run *run, struct text *out) {
@@ -230,8 +228,11 @@ void run_explain(const struct campaign_run *run, struct text *out) {
 }
 
 static void describe_advice(const struct campaign_run *run, struct text *out) {
-    if (run_remedy(run)[0] != '\0')
-        text_addf(out, "remedy: %s\n", run_remedy(run));
+    struct text remedy = text_local(RUN_LINE_BYTES);
+    run_remedy(run, &remedy);
+    if (remedy.length > 0)
+        text_addf(out, "remedy: %s\n", remedy.data);
+
     run_explain(run, out);
     if (run->result.verdict.counts.is_cut_short && run->result.verdict.exit != EXIT_VIOLATED)
         add_line(out, "`end` cut the run short: the last fault may not have had its full effect.");

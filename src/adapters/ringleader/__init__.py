@@ -9,10 +9,11 @@ from ringleader.client import Client
 from ringleader.errors import Failed, Refused, UsageError
 from ringleader.library import Library
 from ringleader.options import Option
-from ringleader.system import Remedies, Role, System, action
+from ringleader.system import Cost, Remedies, Role, System, action
 
 __all__ = [
     "Client",
+    "Cost",
     "Failed",
     "Library",
     "Option",

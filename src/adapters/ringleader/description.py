@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 
 _WIDTH = 100
 _LONGEST_FAILOVER_S = 3600
+_PROXY_ADVICE = "A program that knows one host needs a proxy (--set kinds=D=proxy)."
 
 _SUBCLASS = '''#!/usr/bin/env python3
 """ringleader survey -- ./THIS-FILE"""
@@ -112,6 +113,7 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "detector-timeout": system.detector_timeout,
         "overlap": system.overlap_s and _duration(system.overlap_s),
         "timeouts": not system.has_short_timeouts and "default",
+        "cost": system.cost,
         "ports": " ".join(f"{port}={name}" for port, name in system.ports.items()),
         "server": system.server_pattern,
         "manager": system.manager_pattern,
@@ -145,6 +147,8 @@ def _head_lines(system: System) -> Iterator[tuple[str, object]]:
     yield from _client_lines(system).items()
     for case, advice in dataclasses.asdict(system.remedies).items():
         yield f"remedy {case.replace('_', '-')}", advice
+    if system.proxy:
+        yield "remedy no-proxy", _PROXY_ADVICE
 
     for name, value in system.variables().items():
         yield "variables", f"{name}={_quote(value)}"

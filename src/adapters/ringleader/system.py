@@ -47,8 +47,24 @@ class Role:
 
 
 @dataclass(frozen=True)
+class Cost:
+    """What one node uses, with its clients. It decides how many clusters run at once."""
+
+    millicores: int  # under our clients' load, with the start spread over 90 s
+    memory_mib: int
+    disk_mib: int
+
+    def __str__(self) -> str:
+        return f"{self.millicores} {self.memory_mib} {self.disk_mib}"
+
+
+@dataclass(frozen=True)
 class Remedies:
-    """The advice that follows each kind of failure. That for applications is whole sentences."""
+    """The advice that follows each kind of failure. That for applications is whole sentences.
+
+    The rest is clauses, separated by "; ". To avoid recommending what is already in force, a
+    clause may end in conditions on read_settings() and given_settings(), such as ` [fsync=off|no]`
+    or ` [fsync!=on]`. A setting that they do not report has the empty value."""
 
     lost_writes: str = ""
     lost_on_restart: str = ""  # writes were lost although no other node took over
@@ -97,6 +113,7 @@ class System(ABC):
     detector_timeout = ""  # a key of read_settings(); a value without a unit is in milliseconds
 
     # Its processes.
+    cost: Cost | None = None  # None: that of a small program
     ports: Mapping[int, str] = {}  # the protocol of each, or a name for its packets
     server_pattern = ""  # a part of the server's command line, for `crash-server`
     manager_pattern = ""  # likewise of the process that decides on failovers

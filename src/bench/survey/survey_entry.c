@@ -133,7 +133,8 @@ static void describe_system(const struct campaign_run *run, struct entry *entry,
     run_explain(run, violated == PROPERTY_A1 ? &words->remedies : &words->remarks);
     summary_describe_mishaps(&entry->summary, "", &words->remarks);
     describe_hidden(run, &words->remarks);
-    text_addf(&words->remedies, "%s\n", run_remedy(run));
+    run_remedy(run, &words->remedies);
+    text_add_char(&words->remedies, '\n');
 }
 
 /* ---- a service ---- */

@@ -56,3 +56,9 @@ void server_settings_event(struct server_settings *self, const struct event *eve
 void server_settings_describe_event(const struct event *event, struct text *out);
 /* Reads the line at *at, and moves on.  Returns false at the end. */
 bool server_settings_next(const char **at, struct server_setting *out);
+
+/* Appends those clauses of `advice` whose conditions hold, without the conditions.  Clauses are
+ * separated by "; ".  Each may end in conditions such as ` [fsync=off|no]` or ` [fsync!=on]`, in
+ * which a setting that was not reported has the empty value. */
+void server_settings_filter_advice(const struct server_settings *self, const char *advice,
+                                   struct text *out);

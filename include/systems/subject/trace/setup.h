@@ -21,8 +21,9 @@ enum remedy_case {
     REMEDY_LOST_ON_RESTART, /* writes were lost although no other node took over */
     REMEDY_SPLIT_BRAIN,
     REMEDY_DOWNTIME,
-    REMEDY_APP_WAITS, /* these two are whole sentences */
+    REMEDY_APP_WAITS, /* these three are whole sentences */
     REMEDY_APP_ERRORS,
+    REMEDY_NO_PROXY, /* follows either of the two above, unless the cluster has a proxy */
     REMEDY_COUNT
 };
 
@@ -46,6 +47,14 @@ struct failure_detector {
 
 /* Whose consent a node needs to lead. */
 enum system_quorum { SYSTEM_QUORUM_MAJORITY, SYSTEM_QUORUM_STORE, SYSTEM_QUORUM_NONE };
+
+/* What a node or a cluster uses of the machine, on average over a run. */
+struct resources {
+    int64_t millicores, memory_mib, disk_mib;
+};
+
+/* Adds `count` times `each` to *self. */
+void resources_add(struct resources *self, struct resources each, int count);
 
 struct system_setup {
     char system[NAME_BYTES];          /* "Redis 7.0.15"; "" for the user's own system */
@@ -106,7 +115,8 @@ struct system_setup {
     bool moves_first_leader; /* if the first member leads, a switchover is part of the start */
     char log_folder[LOG_FOLDER_BYTES]; /* keeps the nodes' logs; absolute or "" */
     enum system_quorum quorum;
-    bool preempts; /* a preferred node takes the leadership back when it returns */
+    struct resources node_cost; /* from `# cost:`; all zero without that line */
+    bool preempts;              /* a preferred node takes the leadership back when it returns */
 };
 OWN_FITS(struct system_setup, struct programs);
 
@@ -146,6 +156,9 @@ bool header_is_scheduled(const struct trace_header *header);
 
 /* How long a failover or a recovery may take: --set patience, or else 4 P and 30 s. */
 int64_t header_deadline_us(const struct trace_header *header);
+
+/* Returns the cost of the whole cluster.  The user's own programs are assumed to be small. */
+struct resources header_cost(const struct trace_header *header);
 
 /* Can lost writes fail the run? */
 bool header_limits_losses(const struct trace_header *header);

@@ -189,13 +189,12 @@ class PostgresServers(System):
     server_pattern = "bin/postgres -D"
     stop_signal = "SIGINT"
     remedies = Remedies(
-        lost_on_restart="see `synchronous_commit` and `fsync`",
+        lost_on_restart="turn on `synchronous_commit` [synchronous_commit=off]; "
+        "turn on `fsync` [fsync=off]",
         app_waits="Set tcp_user_timeout and connect_timeout. Without libpq, set the driver's "
-        "timeouts for queries and for connecting. A driver that knows one host of several needs "
-        "a proxy.",
+        "timeouts for queries and for connecting.",
         app_errors="Connect again after each failure. Of several hosts, name all with "
-        "target_session_attrs=read-write and begin with another each time, or connect through a "
-        "proxy (--set kinds=D=proxy).",
+        "target_session_attrs=read-write and begin with another each time.",
     )
     superuser = "postgres"
     password = ""

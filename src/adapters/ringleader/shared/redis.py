@@ -6,7 +6,7 @@ from contextlib import suppress
 from typing import Any
 from urllib.parse import quote
 
-from ringleader import Failed, Library, Refused, System, UsageError
+from ringleader import Failed, Library, Refused, Remedies, System, UsageError
 from ringleader.config import for_this_node
 from ringleader.errors import attempt
 from ringleader.formats.redis import Directive, directives, is_for_sentinel, read_config, value_of
@@ -72,6 +72,16 @@ class RedisServers(System):
     libraries = (redis,)
     driver = redis
     has_lookup = True
+    remedies = Remedies(
+        lost_writes="see `min-replicas-to-write` [min-replicas-to-write=0|]; "
+        "replication is asynchronous, so let clients confirm each write with WAIT "
+        "[min-replicas-to-write!=0|]",
+        lost_on_restart="see `appendonly` [appendonly!=yes]; "
+        "let no master restart without its data",
+        split_brain="see `min-replicas-to-write` [min-replicas-to-write=0|]; "
+        "a lower `min-replicas-max-lag` shortens it [min-replicas-to-write!=0|] "
+        "[min-replicas-max-lag!=1]",
+    )
     reported: Sequence[str] = (
         "min-replicas-to-write",
         "min-replicas-max-lag",

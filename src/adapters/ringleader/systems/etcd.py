@@ -10,7 +10,18 @@ from base64 import b64decode, b64encode
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from ringleader import Client, Failed, Library, Refused, Remedies, Role, System, UsageError, action
+from ringleader import (
+    Client,
+    Cost,
+    Failed,
+    Library,
+    Refused,
+    Remedies,
+    Role,
+    System,
+    UsageError,
+    action,
+)
 from ringleader.config import Tree, for_this_node, seconds, yaml
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.etcd import ELECTION_SETTINGS, is_environment, kept_settings
@@ -151,8 +162,10 @@ class Etcd(System):
     driver = etcd3
     has_lookup = True
     procedures = {"wipe": "rejoin"}
+    cost = Cost(millicores=110, memory_mib=90, disk_mib=130)
     remedies = Remedies(
-        downtime="for fewer and quicker elections, see `--pre-vote` and `--election-timeout`",
+        downtime="for quicker elections, see `--election-timeout`; "
+        "for fewer, see `--pre-vote` [pre-vote!=true]",
         app_waits="Give each request a deadline, turn on gRPC's keepalive, and give the client all "
         "endpoints. A watch should require a leader.",
         app_errors="Give the client all endpoints, and repeat a failed request at the next one.",

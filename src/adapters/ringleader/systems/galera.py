@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import closing
 from pathlib import Path
 
-from ringleader import Client, Failed, Refused, Remedies, Role, UsageError, action
+from ringleader import Client, Cost, Failed, Refused, Remedies, Role, UsageError, action
 from ringleader.config import ConfigFile, Reason, Rules, seconds
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.mysql import Setting, as_lines, is_off, value_of
@@ -134,12 +134,12 @@ class Galera(MysqlCluster):
     has_many_leaders = True
     ports = {PORT: "mysql", 4567: "galera", 4568: "galera-ist", 4444: "galera-sst"}
     procedures = {"full-disk": "rejoin"}
+    cost = Cost(millicores=85, memory_mib=170, disk_mib=60)
     remedies = Remedies(
         downtime="to drop a silent member sooner, see `evs.suspect_timeout`",
         app_waits="Set timeouts for connecting and for reading, and try another member after a "
-        "failure, or connect through a proxy (--set kinds=D=proxy).",
-        app_errors="Connect to another member after a failure, also after error 1047, or connect "
-        "through a proxy (--set kinds=D=proxy).",
+        "failure.",
+        app_errors="Connect to another member after a failure, also after error 1047.",
     )
 
     foreign = {"group_replication_": "mysql"}

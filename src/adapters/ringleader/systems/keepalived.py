@@ -12,7 +12,7 @@ import time
 from collections.abc import Mapping, Sequence
 from functools import cached_property
 
-from ringleader import Failed, Remedies, Role, UsageError
+from ringleader import Cost, Failed, Remedies, Role, UsageError
 from ringleader.config import ConfigFile, Reason, for_this_node, seconds
 from ringleader.errors import wait_until
 from ringleader.formats.keepalived import Entry, instances, read
@@ -120,6 +120,7 @@ class Keepalived(MovingAddress):
     config_names = ("keepalived.conf",)
     quorum_kind = "none"
     manager_pattern = "--dont-fork"
+    cost = Cost(millicores=25, memory_mib=60, disk_mib=1)
     remedies = Remedies(
         downtime="for a quicker failover, see `advert_int`",
         app_waits=address.APP_WAITS,

@@ -11,7 +11,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from ringleader import Client, Library, Refused, Remedies, Role, System, UsageError
+from ringleader import Client, Cost, Library, Refused, Remedies, Role, System, UsageError
 from ringleader.config import Tree, for_this_node, merged, seconds, yaml
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.kubernetes import RULES, scheduler_flags
@@ -156,6 +156,7 @@ class Kubernetes(System):
     driver = kubernetes
     has_outside_client = False
     stores_data = False  # the schedulers keep none, and the API server does not fail over
+    cost = Cost(millicores=110, memory_mib=200, disk_mib=50)
     remedies = Remedies(
         split_brain="a lower `--leader-elect-renew-deadline` shortens it, but no setting prevents "
         "it",

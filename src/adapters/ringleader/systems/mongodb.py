@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote, urlencode
 
-from ringleader import Client, Failed, Library, Remedies, Role, System, UsageError, action
+from ringleader import Client, Cost, Failed, Library, Remedies, Role, System, UsageError, action
 from ringleader.config import Tree, for_this_node, seconds, yaml
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.mongodb import flattened, kept_settings
@@ -153,8 +153,11 @@ class Mongodb(System):
     has_durable_terms = False  # a member stores a term only with a vote or an oplog entry
     ports = {PORT: "mongodb"}
     server_pattern = f"mongod --config={CONFIG}"
+    cost = Cost(millicores=245, memory_mib=240, disk_mib=210)
     remedies = Remedies(
-        lost_writes="see the write concern, `w=majority` with `journal=true`",
+        lost_writes="use the write concern `w=majority` [w!=majority|]; "
+        "use the write concern `w=majority` [w=] [defaultWriteConcern!=majority]; "
+        "see `journal=true` [journal!=true]",
         downtime="for a quicker failover, see `electionTimeoutMillis`",
         app_waits="Set timeoutMS or socketTimeoutMS, and name all members and the replicaSet in "
         "the connection string.",

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import closing
 from functools import partial
 
-from ringleader import Client, Failed, Option, Refused, Remedies, Role, action
+from ringleader import Client, Cost, Failed, Option, Refused, Remedies, Role, action
 from ringleader.client import PrimaryClient
 from ringleader.config import Reason, Rules, seconds
 from ringleader.errors import attempt, failures, wait_until
@@ -231,12 +231,12 @@ class Mysql(MysqlCluster):
     ports = {PORT: "mysql", XCOM_PORT: "xcom"}
     preparations = {"kill-all": "disable-autostart"}
     procedures = {"kill-all": "restart-group", "wipe": "rejoin"}
+    cost = Cost(millicores=180, memory_mib=660, disk_mib=150)
     remedies = Remedies(
         downtime=f"for a quicker failover, see `{EXPEL_TIMEOUT}`",
         app_waits="Set timeouts for connecting and for reading, and look for the primary after a "
-        "failure, or connect through a proxy (--set kinds=D=proxy).",
-        app_errors="Look for the primary after a failure, also after error 1290 (read-only), or "
-        "connect through a proxy (--set kinds=D=proxy).",
+        "failure.",
+        app_errors="Look for the primary after a failure, also after error 1290 (read-only).",
     )
 
     product = "MySQL"

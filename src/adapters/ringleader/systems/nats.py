@@ -12,7 +12,7 @@ from contextlib import closing
 from typing import Any
 from urllib.parse import quote
 
-from ringleader import Client, Failed, Option, Refused, Remedies, Role, System, action
+from ringleader import Client, Cost, Failed, Option, Refused, Remedies, Role, System, action
 from ringleader.config import Tree, for_this_node, merged
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.blocks import Bare
@@ -156,8 +156,10 @@ class Nats(System):
     server_pattern = "nats-server --config"
     driver = "our own NATS client"
     has_lookup = True
+    cost = Cost(millicores=65, memory_mib=70, disk_mib=1)
     remedies = Remedies(
-        lost_writes="see the stream's `num_replicas` and `storage`",
+        lost_writes="see the stream's `num_replicas` [stream.num_replicas=1|2]; "
+        "see the stream's `storage` [stream.storage!=file]",
         app_waits="Shorten the client's ping interval, by which it notices a dead server. It is "
         "usually two minutes.",
         app_errors="Shorten the client's ping interval, let it reconnect without a limit, and "

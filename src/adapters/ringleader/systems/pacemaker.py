@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from xml.etree import ElementTree
 
-from ringleader import Failed, Refused, Remedies, Role, UsageError, action
+from ringleader import Cost, Failed, Refused, Remedies, Role, UsageError, action
 from ringleader.config import ConfigFile, for_this_node, seconds
 from ringleader.errors import attempt, wait_until
 from ringleader.formats import corosync as corosync_conf
@@ -263,8 +263,9 @@ class Pacemaker(MovingAddress):
     manager_pattern = "corosync -f"
     needs_root = True
     has_fencing = True
+    cost = Cost(millicores=80, memory_mib=190, disk_mib=1)
     remedies = Remedies(
-        split_brain="use fencing, with `stonith-enabled`",
+        split_brain="use fencing, with `stonith-enabled` [stonith-enabled!=true|yes|on|1]",
         downtime="for a quicker failover, see `totem.token`",
         app_waits=address.APP_WAITS,
         app_errors=address.APP_ERRORS,

@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ringleader import Failed, Library, Option, Refused, Role, UsageError, action
+from ringleader import Cost, Failed, Library, Option, Refused, Role, UsageError, action
 from ringleader.config import Tree, for_this_node, merged, seconds, yaml
 from ringleader.errors import wait_until
 from ringleader.formats.patroni import TIMEOUTS, as_flags, at, is_yaml, read_config, read_overrides
@@ -192,10 +192,14 @@ class Patroni(PostgresCluster):
     has_fencing = True
     procedures = {"wipe": "replace-etcd"}
     proxy = Proxy(PORT, http_check("/primary"), API_PORT)
+    cost = Cost(millicores=95, memory_mib=120, disk_mib=150)
     remedies = replace(
         PostgresCluster.remedies,
-        lost_writes="see `synchronous_mode`",
-        split_brain="see `synchronous_mode` and `watchdog`",
+        lost_writes="see `synchronous_mode` [synchronous_mode=false|off|]; "
+        "see `synchronous_mode_strict` [synchronous_mode!=false|off|] "
+        "[synchronous_mode_strict=false|off|]",
+        split_brain="see `synchronous_mode` [synchronous_mode=false|off|]; "
+        "see `watchdog` [watchdog.mode=off]",
         downtime="for a quicker failover, see `ttl` and `loop_wait`",
     )
 

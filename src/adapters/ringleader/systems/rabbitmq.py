@@ -11,7 +11,18 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NoReturn
 from urllib.parse import quote
 
-from ringleader import Client, Failed, Library, Option, Refused, Remedies, Role, System, action
+from ringleader import (
+    Client,
+    Cost,
+    Failed,
+    Library,
+    Option,
+    Refused,
+    Remedies,
+    Role,
+    System,
+    action,
+)
 from ringleader.config import merged, seconds
 from ringleader.errors import failures, reason_of, wait_until
 from ringleader.formats.rabbitmq import kept_settings
@@ -160,11 +171,11 @@ class RabbitMQ(System):
     driver = pika
     client_timeout_s = 2
     procedures = {"wipe": "replace"}
+    cost = Cost(millicores=225, memory_mib=130, disk_mib=1)
     remedies = Remedies(
         downtime=f"for a quicker failover, see `{POLL_INTERVAL}` and `net_ticktime`",
         app_waits="Set a shorter heartbeat and a timeout for connecting, and give it all nodes.",
-        app_errors="Open a new connection and channel after each failure, to another node or "
-        "through a proxy (--set kinds=D=proxy).",
+        app_errors="Open a new connection and channel after each failure, to another node.",
     )
 
     metadata = Option(

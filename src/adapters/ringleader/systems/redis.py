@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from ringleader import Client, Failed, Option, Refused, Remedies, Role, UsageError, action
+from ringleader import Client, Cost, Failed, Option, Refused, Role, UsageError, action
 from ringleader.client import Connection, PrimaryClient
 from ringleader.config import ConfigFile, Reason, for_this_node, seconds
 from ringleader.errors import attempt, wait_until
@@ -126,17 +126,13 @@ class Redis(RedisServers):
             "tcp-check expect string role:master",
         ],
     )
-    remedies = Remedies(
-        lost_writes="see `min-replicas-to-write`",
-        lost_on_restart="see `appendonly` and `appendfsync`, and let no master restart without "
-        "its data",
-        split_brain="see `min-replicas-to-write`",
+    cost = Cost(millicores=45, memory_mib=80, disk_mib=1)
+    remedies = replace(
+        RedisServers.remedies,
         downtime="for a quicker failover, see `down-after-milliseconds`",
         app_waits="Set timeouts for connecting and for each answer, and ask the Sentinels for the "
-        "master after each failure. Skip a silent Sentinel without retries. "
-        "A program that knows one host needs a proxy (--set kinds=D=proxy).",
-        app_errors="Ask the Sentinels for the master after each failure, skipping a silent one, "
-        "or connect through a proxy (--set kinds=D=proxy).",
+        "master after each failure. Skip a silent Sentinel without retries.",
+        app_errors="Ask the Sentinels for the master after each failure, skipping a silent one.",
     )
 
     sentinel = Option(True, "whether members run a Sentinel; monitors always do")

@@ -2,8 +2,9 @@
 
 import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 
-from ringleader import Client, Failed, Option, Refused, Remedies, Role, UsageError, action
+from ringleader import Client, Cost, Failed, Option, Refused, Role, UsageError, action
 from ringleader.client import Connection, PrimaryClient
 from ringleader.config import seconds
 from ringleader.errors import attempt, wait_until
@@ -83,11 +84,10 @@ class RedisCluster(RedisServers):
     ports = {PORT: "redis", BUS_PORT: "redis-bus"}
     server_pattern = "[cluster]"
     reported = ("cluster-node-timeout", "cluster-require-full-coverage", *RedisServers.reported)
-    remedies = Remedies(
-        lost_writes="see `cluster-node-timeout` and `min-replicas-to-write`",
-        lost_on_restart="see `appendonly` and `appendfsync`, and let no master restart without "
-        "its data",
-        split_brain="see `min-replicas-to-write`",
+    cost = Cost(millicores=50, memory_mib=100, disk_mib=1)
+    remedies = replace(
+        RedisServers.remedies,
+        lost_writes=f"see `cluster-node-timeout`; {RedisServers.remedies.lost_writes}",
         downtime="for a quicker failover, see `cluster-node-timeout`",
         app_waits="Set timeouts for connecting and for each answer, and let the driver refresh its "
         "map of slots after each failure.",

@@ -9,7 +9,7 @@ import threading
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
-from ringleader import Failed, Refused, Role, UsageError, action
+from ringleader import Cost, Failed, Refused, Role, UsageError, action
 from ringleader.config import ConfigFile, for_this_node, merged, seconds
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.postgres import (
@@ -161,11 +161,12 @@ class Repmgr(PostgresCluster):
         "kill-all": "start-repmgrd",
         "rolling-restart": "maintenance-off",
     }
+    cost = Cost(millicores=75, memory_mib=90, disk_mib=30)
     remedies = replace(
         PostgresCluster.remedies,
-        lost_writes="see `synchronous_standby_names`",
+        lost_writes="see `synchronous_standby_names` [synchronous_standby_names=]",
         split_brain="let `child_nodes_disconnect_command` stop a primary that has lost its "
-        "standbys",
+        "standbys [child_nodes_disconnect_command=]",
         downtime="for a quicker failover, see `reconnect_attempts` and `reconnect_interval`",
     )
 
@@ -358,6 +359,7 @@ class Repmgr(PostgresCluster):
         known = settings_in_force()
         return {
             **{name: known[name] for name in (*REPORTED, *self.overrides) if name != "conninfo"},
+            **{name: "set" for name in ["child_nodes_disconnect_command"] if known.get(name)},
             **{name: value for name, value in self.login.items() if name.endswith("_timeout")},
         }
 

@@ -11,7 +11,18 @@ from collections.abc import Iterable, Mapping, Sequence
 from threading import Thread
 from typing import Any
 
-from ringleader import Client, Failed, Option, Refused, Remedies, Role, System, UsageError, action
+from ringleader import (
+    Client,
+    Cost,
+    Failed,
+    Option,
+    Refused,
+    Remedies,
+    Role,
+    System,
+    UsageError,
+    action,
+)
 from ringleader.client import PrimaryClient
 from ringleader.config import Tree, for_this_node, merged, seconds
 from ringleader.errors import attempt, wait_until
@@ -260,13 +271,12 @@ class Vault(System):
     server_pattern = f"-config={CONFIGURATION}"
     driver = "Python's http.client"
     has_lookup = True
+    cost = Cost(millicores=135, memory_mib=140, disk_mib=1)
     remedies = Remedies(
         downtime="for a quicker failover, see `performance_multiplier`, or the storage's "
         "`session_ttl` or `lock_timeout`",
-        app_waits="Set a timeout for each request, and connect through a proxy that checks "
-        "sys/health (--set kinds=D=proxy).",
-        app_errors="VAULT_ADDR names one node. Connect through a proxy that checks sys/health "
-        "(--set kinds=D=proxy), and repeat failed requests.",
+        app_waits="Set a timeout for each request.",
+        app_errors="Repeat failed requests. VAULT_ADDR names one host.",
     )
 
     unsealing = Option(

@@ -10,7 +10,7 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any
 
-from ringleader import Client, Failed, Library, Remedies, Role, System, UsageError, action
+from ringleader import Client, Cost, Failed, Library, Remedies, Role, System, UsageError, action
 from ringleader.config import for_this_node, seconds
 from ringleader.errors import add_failure, attempt, wait_until
 from ringleader.formats.zookeeper import kept_settings
@@ -182,6 +182,7 @@ class ZooKeeper(System):
     driver = Library("kazoo.version")
     client_timeout_s = 2
     has_lookup = True
+    cost = Cost(millicores=135, memory_mib=110, disk_mib=1)
     remedies = Remedies(
         downtime="for a quicker failover, see `tickTime` and `syncLimit`",
         app_waits="Give the client all servers, and a shorter session timeout.",

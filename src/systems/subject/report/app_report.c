@@ -49,6 +49,10 @@ static void add_reason(const struct app *app, const struct trace_header *header,
     const char *remedy = system_setup(header)->remedy[waits ? REMEDY_APP_WAITS : REMEDY_APP_ERRORS];
     if (remedy[0] != '\0')
         text_addf(out, " %s", remedy);
+
+    const char *proxy = system_setup(header)->remedy[REMEDY_NO_PROXY];
+    if (proxy[0] != '\0' && set_is_empty(header->programs.kinds.declared[KIND_PROXY]))
+        text_addf(out, " %s", proxy);
 }
 
 static bool is_far_behind(const struct app *app) {

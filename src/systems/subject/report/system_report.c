@@ -28,6 +28,7 @@
 #include "systems/subject/report/service_report.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/trace/client_summary.h"
+#include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/job_words.h"
@@ -351,12 +352,8 @@ static const char *remedy_for_overlap(const struct work_overlap *overlap) {
                                   : "";
 }
 
-static const char *remedy(const struct ended_run *run, enum property violated) {
+static const char *choose_remedy(const struct ended_run *run, enum property violated) {
     const struct system_setup *setup = system_setup(run->header);
-    const char *on_restart = setup->remedy[REMEDY_LOST_ON_RESTART];
-
-    if (violated == PROPERTY_W1 && run->summary->failovers == 0 && on_restart[0] != '\0')
-        return on_restart;
     if (violated == PROPERTY_W1)
         return setup->remedy[REMEDY_LOST_WRITES];
 
@@ -366,6 +363,17 @@ static const char *remedy(const struct ended_run *run, enum property violated) {
         return worst.number > 0 ? remedy_for_overlap(&worst) : setup->remedy[REMEDY_SPLIT_BRAIN];
 
     return violated == PROPERTY_O1 ? setup->remedy[REMEDY_DOWNTIME] : "";
+}
+
+static void remedy(const struct ended_run *run, enum property violated, struct text *out) {
+    const struct system_state *state = run->own_state;
+    const char *on_restart = system_setup(run->header)->remedy[REMEDY_LOST_ON_RESTART];
+    const size_t before = out->length;
+
+    if (violated == PROPERTY_W1 && run->summary->failovers == 0)
+        server_settings_filter_advice(&state->settings, on_restart, out);
+    if (out->length == before)
+        server_settings_filter_advice(&state->settings, choose_remedy(run, violated), out);
 }
 
 static void write_result(const struct ended_run *run, struct writer *out) {

@@ -67,7 +67,7 @@ void system_file_warn_of_keys(const struct system_file *file) {
         "lookup",         "optional-target", "required-target",  "config",
         "settings",       "check-options",   "client-timeout",   "stores-data",
         "durable-terms",  "detector",        "detector-timeout", "replica",
-        "failover-retry", "quorum",          "preempts"
+        "failover-retry", "quorum",          "preempts",         "cost"
     };
     static bool has_warned;
     if (has_warned || file->is_class)
@@ -435,6 +435,7 @@ static void take_remedies(const struct system_file *file, struct system_setup *s
         [REMEDY_DOWNTIME] = "remedy downtime",
         [REMEDY_APP_WAITS] = "remedy app-waits",
         [REMEDY_APP_ERRORS] = "remedy app-errors",
+        [REMEDY_NO_PROXY] = "remedy no-proxy",
     };
 
     for (enum remedy_case i = 0; i < REMEDY_COUNT; i++)

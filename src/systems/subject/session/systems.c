@@ -44,6 +44,7 @@
 #include "systems/workload/patterns.h"
 
 #define SLOW_FAILOVER_US (10 * US_PER_S)
+#define COST_MAX 1000000
 
 #define TRY_NS (15 * NS_PER_S) /* for a verb that runs without a cluster */
 
@@ -365,6 +366,30 @@ static enum err read_election(const struct system_file *file, struct system_setu
     return ERR_NONE;
 }
 
+static enum err read_cost(const struct system_file *file, struct resources *out,
+                          struct err_info *info) {
+    const struct head_value value = system_file_value(file, "cost");
+    int64_t *const numbers[] = { &out->millicores, &out->memory_mib, &out->disk_mib };
+    const char *at = value.data;
+    bool is_valid = true;
+    if (*at == '\0')
+        return ERR_NONE;
+
+    for (size_t i = 0; is_valid && i < COUNT_OF(numbers); i++) {
+        const size_t length = strcspn(at, " ");
+        is_valid =
+            text_parse_int(at, length, numbers[i]) && *numbers[i] > 0 && *numbers[i] <= COST_MAX;
+        at += length + strspn(at + length, " ");
+    }
+
+    if (is_valid && *at == '\0')
+        return ERR_NONE;
+    return err_describe(info, ERR_USAGE,
+                        "%s: `# cost: %s`: expected three numbers from 1 to %d: the millicores, "
+                        "MiB of memory and MiB of disk of one node",
+                        system_file_value(file, "system").data, value.data, COST_MAX);
+}
+
 /* Decides on the timeouts, and reads what the file says for them into *own. */
 static enum err read_defaults(const struct system_file *file, struct system_setup *setup,
                               struct settings *own, struct err_info *info) {
@@ -377,6 +402,8 @@ static enum err read_defaults(const struct system_file *file, struct system_setu
     text_copy(setup->timeouts, sizeof setup->timeouts, has_default_timeouts ? "default" : "short");
 
     enum err err = read_duration(file, "failover-retry", &setup->retry_us, info);
+    if (err == ERR_NONE)
+        err = read_cost(file, &setup->node_cost, info);
     system_setup(own)->failover_us = SYSTEM_FAILOVER_US;
     for (size_t i = 0; err == ERR_NONE && i < COUNT_OF(defaults); i++)
         err = system_file_default(file, defaults[i], has_default_timeouts, own, info);

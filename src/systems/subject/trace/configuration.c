@@ -101,3 +101,48 @@ bool server_settings_next(const char **at, struct server_setting *out) {
     take_field(at, '\n', out->value, sizeof out->value);
     return true;
 }
+
+/* ---- advice that depends on the settings ---- */
+
+/* `values` are separated by `|`. */
+static bool has_value(const struct server_settings *self, const char *name, const char *values) {
+    const char *list = text_temp("|%s|", values);
+    struct server_setting setting;
+    for (enum setting_source source = 0; source < SETTING_SOURCES; source++) {
+        for (const char *at = self->lines[source]; server_settings_next(&at, &setting);) {
+            if (text_equal(setting.name, name))
+                return strstr(list, text_temp("|%s|", setting.value)) != NULL;
+        }
+    }
+
+    return strstr(list, "||") != NULL;
+}
+
+/* Cuts the conditions off the end of a clause, and returns whether all hold. */
+static bool strip_conditions(const struct server_settings *self, char *clause) {
+    for (char *open; (open = strrchr(clause, '[')) != NULL;) {
+        char *sign = strchr(open, '='), *close = open + strlen(open) - 1;
+        if (open == clause || open[-1] != ' ' || sign == NULL || *close != ']')
+            break;
+
+        const bool is_negated = sign[-1] == '!';
+        open[-1] = sign[is_negated ? -1 : 0] = *close = '\0';
+        if (has_value(self, open + 1, sign + 1) == is_negated)
+            return false;
+    }
+
+    return true;
+}
+
+void server_settings_filter_advice(const struct server_settings *self, const char *advice,
+                                   struct text *out) {
+    const size_t before = out->length;
+    while (*advice != '\0') {
+        const char *end = strstr(advice, "; ");
+        const size_t length = end != NULL ? (size_t)(end - advice) : strlen(advice);
+        char *clause = text_temp("%.*s", (int)length, advice);
+        if (strip_conditions(self, clause))
+            text_addf(out, "%s%s", out->length > before ? "; " : "", clause);
+        advice += length + (end != NULL ? strlen("; ") : 0);
+    }
+}

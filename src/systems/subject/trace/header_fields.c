@@ -43,6 +43,7 @@ const struct json_field system_setup_fields[] = {
     FIELD("remedy_downtime", TEXT, remedy[REMEDY_DOWNTIME], SET),
     FIELD("remedy_app_waits", TEXT, remedy[REMEDY_APP_WAITS], SET),
     FIELD("remedy_app_errors", TEXT, remedy[REMEDY_APP_ERRORS], SET),
+    FIELD("remedy_no_proxy", TEXT, remedy[REMEDY_NO_PROXY], SET),
     FIELD("app", BOOL, has_app, SET),
     FIELD("works", TEXT, works, SET),
     FIELD("begins", TEXT, begins, SET),

@@ -67,6 +67,23 @@ int64_t header_deadline_us(const struct trace_header *header) {
     return FAILOVERS * header->elect.timers.vote_timeout_us + MARGIN_S * US_PER_S;
 }
 
+void resources_add(struct resources *self, struct resources each, int count) {
+    self->millicores += count * each.millicores;
+    self->memory_mib += count * each.memory_mib;
+    self->disk_mib += count * each.disk_mib;
+}
+
+struct resources header_cost(const struct trace_header *header) {
+    static const struct resources assumed = { .millicores = 30, .memory_mib = 100, .disk_mib = 1 };
+    const struct system_setup *setup = system_setup(header);
+    const int known = setup->node_cost.millicores > 0 ? set_count(header_system_nodes(header)) : 0;
+    struct resources total = { 0 };
+
+    resources_add(&total, setup->node_cost, known);
+    resources_add(&total, assumed, header->elect.nodes - known + setup->has_app);
+    return total;
+}
+
 bool header_limits_losses(const struct trace_header *header) {
     const struct system_setup *setup = system_setup(header);
     return setup->has_clients && (setup->store_nodes == 0 || setup->max_lost.is_given);
