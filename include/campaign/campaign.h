@@ -39,7 +39,6 @@ struct campaign_run {
     char name[RUN_NAME_BYTES]; /* unique; it gets the number of a repeat */
     void *own;                 /* points to campaign.own_bytes of plain data */
     int priority;              /* of real clusters that wait, the highest starts first */
-    int64_t expected_us;       /* its likely length, for the progress */
     bool is_recorded;          /* it writes scratch files even if it is simulated */
 
     /* For wants(). */

@@ -8,6 +8,7 @@
 
 #include "campaign/campaign.h"
 #include "core/base/error.h"
+#include "core/base/text.h"
 
 /* A run on its way from next() to take(). */
 struct job {
@@ -46,10 +47,11 @@ struct executor {
     /* Returns a job that has ended, or NULL after a while. */
     struct job *(*collect)(void *self);
 
-    /* The rest is for an executor whose jobs cannot see `is_unwanted`, and which shows the
-     * progress itself.  cancel() gives a job back at once; after interrupt() all end soon.
-     * left_us is TIME_PAST if it has all the jobs, and so can estimate that. */
+    /* For an executor whose jobs cannot see `is_unwanted`.  cancel() gives a job back at once;
+     * after interrupt() all end soon. */
     void (*cancel)(void *self, struct job *job);
     void (*interrupt)(void *self);
-    void (*show_progress)(void *self, const char *line, int64_t left_us);
+
+    /* Optional: appends a line of progress for each running job. */
+    void (*describe_jobs)(void *self, struct text *out);
 };

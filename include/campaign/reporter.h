@@ -47,6 +47,9 @@ struct reporter {
 int reporter_open(struct reporter *self, const struct results_kind *kind,
                   const struct reporter_request *request);
 
+/* Prints what precedes the entries, if the kind of results has that.  Set the totals first. */
+void reporter_introduce(struct reporter *self);
+
 /* Announces an entry that is complete, and keeps what is wanted of its run.  Either may be NULL. */
 void reporter_take(struct reporter *self, struct entry *entry, struct campaign_run *run);
 

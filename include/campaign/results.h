@@ -30,6 +30,7 @@ enum { ENTRY_FIGURES_MAX = 24, RESULTS_TOTALS_MAX = 64 };
 struct entry {
     const char *name;
     const char *group; /* its row of the table; the places of a group follow each other */
+    const char *label; /* follows the group's name in the table */
     struct run_place place;
     uint64_t seed;
 
@@ -38,6 +39,7 @@ struct entry {
     bool is_skipped;  /* it has tested nothing, and its exit code does not count */
     bool is_measured; /* it is a run that has come to a verdict, so its numbers are shown */
     int64_t length_us;
+    int64_t fault_us;       /* how long its only fault was held, or 0 */
     struct summary summary; /* what was read back has no `longest`, `source` or `own` */
     bool has_store;
     struct summary store; /* likewise; see summary_of_store() */
@@ -110,6 +112,9 @@ struct results_kind {
 
     /* Writes the reason.  Returns an exit code, which counts if it is worse than results->exit. */
     int (*conclude)(const struct results *results, struct text *reason);
+
+    /* Optional: adds what a terminal shows before the first entry. */
+    void (*introduce)(const struct results *results, struct document *out);
 
     /* Optional: adds what a terminal shows as soon as an entry is there. */
     void (*announce)(const struct results *results, const struct entry *entry,

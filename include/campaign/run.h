@@ -51,10 +51,13 @@ struct run_spec {
     const char *scratch_trace; /* a second file, without which the run goes on */
     long scratch_bytes_max;    /* beyond this it is dropped; 0: never */
     const char *scratch_logs;  /* a folder for the stderr of programs; see scratch_save_logs() */
-    void (*on_started)(void);  /* is called once the cluster has started */
     int64_t deadline_us;       /* by clock_now_us(); 0: there is none */
     const atomic_bool *is_unwanted; /* another thread may set it */
     bool is_known_to_fail;          /* then nothing stops it before its first failure */
+
+    /* For the progress.  It gets "running" once the cluster has started, and an observer may pass
+     * further names, which must have static storage. */
+    void (*on_phase)(const char *name);
 };
 
 /* ---- what came of it ---- */

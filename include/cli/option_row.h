@@ -68,7 +68,7 @@ enum { JOBS_MAX = 256 };
     { "quiet", "", "print only failures and the verdict", .letter = 'q', .needs = NEEDS(VERDICT) }
 #define CLUSTER_JOBS_OPTION \
     { "jobs", "J", \
-      "runs side by side (default: what the machine carries)", \
+      "runs side by side (default: what fits on the machine)", \
       TAKES_NUMBER, 'j', .min = 1, .max = JOBS_MAX, .needs = NEEDS(PARALLEL) }
 #define JUDGE_OPTION \
     { "require", "P", \

@@ -275,7 +275,7 @@ static int64_t estimate_left_us(const struct scheduler *self) {
 }
 
 static void show_progress(const struct scheduler *self) {
-    if (self->limits.hides_progress)
+    if (self->limits.hides_progress || signals_pending() != 0)
         return;
 
     const int64_t deadline_us = self->limits.deadline_us;
@@ -284,12 +284,15 @@ static void show_progress(const struct scheduler *self) {
     struct text line = text_local(WAITING_BYTES);
     describe_progress(self, &line);
 
-    if (self->executor != NULL && self->executor->show_progress != NULL)
-        self->executor->show_progress(self->executing, line.data,
-                                      has_capacity(self) && !self->campaign->plans_late ? TIME_PAST
-                                                                                        : left_us);
-    else
+    if (self->executor == NULL || self->executor->describe_jobs == NULL) {
         waiting_headline(line.data, time_min(left_us, estimate_left_us(self)), "");
+        return;
+    }
+
+    /* Long runs in parallel end in bursts, so their pace gives no estimate. */
+    struct text jobs = text_local(WAITING_TASKS_BYTES);
+    self->executor->describe_jobs(self->executing, &jobs);
+    waiting_headline(line.data, left_us, jobs.data);
 }
 
 /* ---- taking results ---- */

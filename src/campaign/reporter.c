@@ -66,6 +66,13 @@ static void print_document(struct reporter *self, struct document *document) {
     document_free(document);
 }
 
+void reporter_introduce(struct reporter *self) {
+    struct document document = { 0 };
+    if (self->request.format == RESULTS_TEXT && self->results.kind->introduce != NULL)
+        self->results.kind->introduce(&self->results, &document);
+    print_document(self, &document);
+}
+
 /* ---- each entry ---- */
 
 static void announce(struct reporter *self, const struct entry *entry) {
@@ -215,6 +222,7 @@ int reporter_retell(struct results *saved, const struct reporter_request *reques
     struct reporter self = { .results = *saved, .request = *request };
     results_init(saved, saved->kind);
     results_conclude(&self.results, 0);
+    reporter_introduce(&self);
     for (size_t i = 0; i < self.results.count; i++)
         announce(&self, self.results.entry[i]);
     return finish(&self);

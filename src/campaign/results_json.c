@@ -89,6 +89,7 @@ static const struct saved_field entry_fields[] = {
     { "cause", SAVED_ENUM, ALWAYS(entry, cause), .words = causes },
     { "skipped", SAVED_FLAG, IF_SET(entry, is_skipped) },
     { "t_us", SAVED_COUNT, ALWAYS(entry, length_us) },
+    { "fault_us", SAVED_COUNT, IF_SET(entry, fault_us) },
     { "repeat", SAVED_STRING, IF_SET(entry, repeat) },
     { "reason", SAVED_STRING, ALWAYS(entry, reason) },
     { 0 },
@@ -138,6 +139,7 @@ static const struct saved_field told_flags[] = {
 };
 
 static const struct saved_field told_fields[] = {
+    { "label", SAVED_STRING, IF_SET(entry, label) },
     { "remarks", SAVED_LINES, IF_SET(entry, remarks) },
     { "details", SAVED_LINES, IF_SET(entry, details) },
     { "advice", SAVED_LINES, IF_SET(entry, advice) },
@@ -444,7 +446,8 @@ static void read_fields(struct results_reader *self, const char *object,
                         const struct saved_field *field, void *holder) {
     for (; field->key != NULL; field++) {
         const char *value = member_of(object, field->key);
-        if (!field->is_optional || json_type_of(value) != JSON_NULL)
+        if (!field->is_optional || field->type == SAVED_MEASURED ||
+            json_type_of(value) != JSON_NULL)
             require_key(self, field->key,
                         read_field(self->results, field, value, (char *)holder + field->offset));
     }

@@ -307,16 +307,16 @@ static void step(struct run *self) {
     if (session_next(session, ENGINE_BLOCK, &event) != ENGINE_EVENT)
         return;
 
-    if (event.kind == EVENT_READY && self->spec->on_started != NULL)
-        self->spec->on_started();
+    if (event.kind == EVENT_READY && self->spec->on_phase != NULL)
+        self->spec->on_phase("running");
     after_event(&self->after, &event);
 }
 
 static void step_to_end(struct run *self) {
     const struct run_spec *spec = self->spec;
     struct session *session = &self->session;
-    if (!spec->header.subject->has_start_up && spec->on_started != NULL)
-        spec->on_started();
+    if (!spec->header.subject->has_start_up && spec->on_phase != NULL)
+        spec->on_phase("running");
 
     for (unsigned steps = 0; !session->ended; steps++) {
         const bool polls =

@@ -5,21 +5,15 @@
 
 #include "campaign/results.h"
 #include "core/base/error.h"
+#include "core/base/percentile.h"
 #include "core/base/text.h"
+#include "core/base/time.h"
 #include "core/trace/summary.h"
 #include "report/document.h"
-#include "core/base/percentile.h"
 
 #define UNENDED_RANK (INT64_MAX / 2)
 
-enum {
-    APP_COLUMN = SUMMARY_NUMBERS,
-    REPEATED_COLUMN,
-    SKIPPED_COLUMN,
-    FIGURE_COLUMN,
-    TABLE_COLUMNS,
-    ROW_BYTES = 2000
-};
+enum { ROW_BYTES = 2000, GAP_COLS = 2, LOST_WRITES_COLS = sizeof "1,234 (56 s)" - 1 };
 
 /* ---- groups ---- */
 
@@ -48,6 +42,15 @@ bool table_next_group(const struct results *results, struct entry_group *group) 
     return true;
 }
 
+bool table_is_interrupted(const struct entry_group *group) {
+    for (size_t i = 0; i < group->count; i++) {
+        if (group->entry[i]->cause != CAUSE_INTERRUPTED)
+            return false;
+    }
+
+    return true;
+}
+
 static int64_t rank_of(const struct summary *summary, enum summary_number number) {
     const int64_t value = summary_value(summary, number);
     if (value != SUMMARY_UNMEASURED && number == SUMMARY_DOWNTIME && summary->is_lower_bound)
@@ -66,6 +69,10 @@ int64_t table_rank(const struct entry *entry, enum summary_number number) {
 
 /* ---- cells ---- */
 
+struct short_text table_fault_length(int64_t us) {
+    return short_format("%lld s", (long long)((us + US_PER_S / 2) / US_PER_S));
+}
+
 struct ranked_entry {
     int64_t rank;
     const struct entry *entry;
@@ -75,10 +82,10 @@ struct table_maker {
     const struct table_style *style;
     struct ranked_entry *ranked; /* room for all entries */
     bool is_of_store;            /* the table at hand has the numbers of the entries' store */
-    bool has_column[TABLE_COLUMNS];
+    unsigned columns;            /* a bit for each that is shown */
 
     /* What has to be explained. */
-    bool has_dash, has_none, has_not_come, has_unended, has_busy, has_medians, has_gaps;
+    bool has_dash, has_none, has_not_come, has_unended, has_busy, has_medians, has_gaps, has_length;
 };
 
 /* These two tell where the values of the columns up to APP_COLUMN are. */
@@ -152,7 +159,14 @@ static struct short_text make_cell(struct table_maker *self, int column, size_t 
         value != SUMMARY_UNMEASURED && number < SUMMARY_TIMES && summary.goes_on[number];
     self->has_not_come |= value == SUMMARY_UNMEASURED && is_unended;
     self->has_none |= value == SUMMARY_UNMEASURED && !is_unended;
-    return summary_cell(&summary, number);
+
+    const struct short_text cell = summary_cell(&summary, number);
+    const int64_t fault_us = self->ranked[index].entry->fault_us;
+    if (number != SUMMARY_LOST_WRITES || value == 0 || fault_us == 0)
+        return cell;
+
+    self->has_length = true;
+    return short_format("%s (%s)", cell.data, table_fault_length(fault_us).data);
 }
 
 /* ---- the table ---- */
@@ -172,54 +186,110 @@ static const char *heading_of(const struct table_maker *self, int column) {
     }
 }
 
-static void add_head(struct table_maker *self, const struct results *results,
-                     struct document *document) {
-    struct text head = text_local(ROW_BYTES);
-    text_add(&head, self->style->heading);
-
-    for (int column = 0; column < TABLE_COLUMNS; column++) {
-        self->has_column[column] = self->is_of_store && column == SUMMARY_LOST_WRITES;
-        for (size_t i = 0; i < results->count; i++)
-            self->has_column[column] |=
-                rank_in(self, results->entry[i], column) != SUMMARY_UNMEASURED;
-        if (self->has_column[column])
-            text_addf(&head, "\t>%s", heading_of(self, column));
-    }
-
-    if (!self->is_of_store)
-        text_add(&head, "\tverdict");
-    document_add_text(document, BLOCK_TABLE, TONE_PLAIN, head.data);
+static bool has_column(const struct table_maker *self, int column) {
+    return (self->columns >> column & 1) != 0;
 }
 
-static void add_rows(struct table_maker *self, const struct entry_group *group,
-                     struct document *document) {
-    struct text median = text_local(ROW_BYTES), worst = text_local(ROW_BYTES);
-    text_addf(&median, "%.200s", group->shown->group);
-    text_addf(&worst, "  worst of %s", short_count(group->count).data);
+struct table_line {
+    enum block_kind kind;
+    enum tone tone;
+    const char *name, *verdict;
+    struct short_text cell[TABLE_COLUMNS];
+};
+
+/* Adds a line whose layout the document's format chooses. */
+static void add_cells(const struct table_maker *self, const struct table_line *line,
+                      struct document *document) {
+    struct text text = text_local(ROW_BYTES);
+    text_addf(&text, "%.200s", line->name);
+    for (int column = 0; column < TABLE_COLUMNS; column++) {
+        if (has_column(self, column))
+            text_addf(&text, line->kind == BLOCK_TABLE ? "\t>%s" : "\t%s", line->cell[column].data);
+    }
+
+    if (line->verdict != NULL)
+        text_addf(&text, "\t%s", line->verdict);
+    document_add_text(document, line->kind, line->tone, text.data);
+}
+
+/* Adds a line with fixed widths.  A cell that is too wide takes from the gaps. */
+static void add_aligned(const struct table_maker *self, const struct table_line *line,
+                        struct document *document) {
+    struct text text = text_local(ROW_BYTES);
+    int end_col = self->style->name_cols;
+    text_addf(&text, "%.200s", line->name);
 
     for (int column = 0; column < TABLE_COLUMNS; column++) {
-        if (!self->has_column[column])
+        const char *cell = line->cell[column].data;
+        if (!has_column(self, column))
+            continue;
+
+        end_col +=
+            GAP_COLS + (column == SUMMARY_LOST_WRITES ? LOST_WRITES_COLS
+                                                      : text_columns(heading_of(self, column)));
+        text_add_char(&text, ' ');
+        text_add_blanks(&text, end_col - text_columns(text.data) - text_columns(cell));
+        text_add(&text, cell);
+    }
+
+    if (line->verdict != NULL)
+        text_addf(&text, "  %s", line->verdict);
+    document_add_text(document, BLOCK_CODE, line->tone, text.data);
+}
+
+static void add_line(const struct table_maker *self, const struct table_line *line,
+                     struct document *document) {
+    if (self->style->name_cols > 0)
+        add_aligned(self, line, document);
+    else
+        add_cells(self, line, document);
+}
+
+static void add_head(const struct table_maker *self, struct document *document) {
+    struct table_line head = { BLOCK_TABLE, .name = self->style->heading,
+                               .verdict = self->is_of_store ? NULL : "verdict" };
+    for (int column = 0; column < TABLE_COLUMNS; column++) {
+        if (has_column(self, column))
+            head.cell[column] = short_format("%s", heading_of(self, column));
+    }
+
+    add_line(self, &head, document);
+}
+
+/* Without a document, this only notes what the legend has to explain. */
+static void add_rows(struct table_maker *self, const struct entry_group *group,
+                     struct document *document) {
+    if (self->style->omits_interrupted && table_is_interrupted(group))
+        return;
+
+    const struct entry *shown = group->shown;
+    struct table_line median = {
+        BLOCK_ROW,
+        .tone = shown->exit == EXIT_VIOLATED && !self->is_of_store ? TONE_BAD : TONE_PLAIN,
+        .name = text_temp("%s%s%s", shown->group, shown->label[0] != '\0' ? " " : "", shown->label),
+        .verdict = self->style->has_verdicts ? entry_verdict_word(shown) : NULL,
+    };
+    struct table_line worst = { BLOCK_ROW, .name = text_temp("  worst of %s",
+                                                             short_count(group->count).data) };
+
+    for (int column = 0; column < TABLE_COLUMNS; column++) {
+        if (!has_column(self, column))
             continue;
 
         const size_t count = sort_column(self, group, column);
         const size_t middle = percentile_index(count, PERCENTILE_MEDIAN);
         const bool is_unread = self->is_of_store && column == SUMMARY_LOST_WRITES;
-        const char *gap = is_unread ? "not checked" : "-";
+        const struct short_text gap = short_format("%s", is_unread ? "not checked" : "-");
         self->has_dash |= count == 0 && !is_unread;
-        text_addf(&median, "\t%s", count > 0 ? make_cell(self, column, middle, count).data : gap);
-        text_addf(&worst, "\t%s", count > 0 ? make_cell(self, column, count - 1, count).data : gap);
+        median.cell[column] = count > 0 ? make_cell(self, column, middle, count) : gap;
+        worst.cell[column] = count > 0 ? make_cell(self, column, count - 1, count) : gap;
     }
 
-    if (self->style->has_verdicts)
-        text_addf(&median, "\t%s", entry_verdict_word(group->shown));
-    document_add_text(document, BLOCK_ROW,
-                      group->shown->exit == EXIT_VIOLATED && !self->is_of_store ? TONE_BAD
-                                                                                : TONE_PLAIN,
-                      median.data);
-
     self->has_medians |= group->count > 1;
-    if (group->count > 1)
-        document_add_text(document, BLOCK_ROW, TONE_PLAIN, worst.data);
+    if (document != NULL)
+        add_line(self, &median, document);
+    if (document != NULL && group->count > 1)
+        add_line(self, &worst, document);
 }
 
 static void add_legend(const struct table_maker *self, struct document *document) {
@@ -234,39 +304,121 @@ static void add_legend(const struct table_maker *self, struct document *document
         document_add(document, BLOCK_REMARK, SUMMARY_NOT_COME ": " SUMMARY_NOT_COME_MEANS);
     if (self->has_unended)
         document_add(document, BLOCK_REMARK, SUMMARY_GOES_ON_MARK ": " SUMMARY_GOES_ON_MEANS);
+    if (self->has_length)
+        document_add(document, BLOCK_REMARK,
+                     "(T): The length of the fault. A longer one can lose more: --set fault-time.");
     if (self->has_busy && !document->has_told_busy)
         document_add(document, BLOCK_REMARK, SUMMARY_BUSY_MARK ": " SUMMARY_BUSY_MEANING);
     document->has_told_busy |= self->has_busy;
 }
 
-static void add_table(struct table_maker *self, const struct results *results,
-                      struct document *document) {
-    add_head(self, results, document);
-    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
-        if (!self->is_of_store || group.shown->is_measured || !group.shown->is_skipped)
-            add_rows(self, &group, document);
+static unsigned measured_columns(const struct table_maker *self, const struct results *results) {
+    unsigned columns = 0;
+    for (int column = 0; column < TABLE_COLUMNS; column++) {
+        for (size_t i = 0; i < results->count; i++)
+            columns |= (unsigned)(rank_in(self, results->entry[i], column) != SUMMARY_UNMEASURED)
+                       << column;
     }
+
+    return columns;
+}
+
+static bool is_all_zero(const struct table_maker *self, const struct entry_group *group) {
+    for (size_t i = 0; i < group->count; i++) {
+        for (int column = 0; column < TABLE_COLUMNS; column++) {
+            if (rank_in(self, group->entry[i], column) > 0)
+                return false;
+        }
+    }
+
+    return true;
+}
+
+static void add_store_table(struct table_maker *self, const struct results *results,
+                            struct document *document) {
+    static const struct table_style store_style = { .heading = "the store itself" };
+    self->style = &store_style;
+    self->is_of_store = true;
+    self->columns = measured_columns(self, results) | 1U << SUMMARY_LOST_WRITES;
+
+    int rows = 0;
+    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+        if (is_all_zero(self, &group))
+            continue;
+
+        if (rows++ == 0)
+            add_head(self, document);
+        add_rows(self, &group, document);
+    }
+}
+
+/* Returns false if there is no entry, or no memory.  Otherwise the caller frees self->ranked. */
+static bool begin_table(struct table_maker *self, const struct results *results,
+                        const struct table_style *style, struct document *document) {
+    if (results->count == 0)
+        return false;
+
+    *self = (struct table_maker){ style, calloc(results->count, sizeof *self->ranked),
+                                  .columns = style->columns };
+    document->lacks_memory |= self->ranked == NULL;
+    return self->ranked != NULL;
+}
+
+/* Adds the rows with fewer than `runs` entries, and all that follows the rows. */
+static void finish_table(struct table_maker *self, const struct results *results, size_t runs,
+                         struct document *document) {
+    for (struct entry_group group = { 0 }; table_next_group(results, &group);)
+        add_rows(self, &group, group.count < runs ? document : NULL);
+
+    add_store_table(self, results, document);
+    add_legend(self, document);
+    free(self->ranked);
 }
 
 void table_add(struct document *document, const struct results *results,
                const struct table_style *style) {
-    static const struct table_style store_style = { .heading = "the store itself" };
-    if (results->count == 0)
+    struct table_maker self;
+    if (!begin_table(&self, results, style, document))
         return;
 
-    struct table_maker self = { style, .ranked = calloc(results->count, sizeof *self.ranked) };
-    if (self.ranked == NULL) {
+    self.columns = measured_columns(&self, results);
+    add_head(&self, document);
+    finish_table(&self, results, SIZE_MAX, document);
+}
+
+/* ---- row by row ---- */
+
+void table_stream_head(struct document *document, const struct table_style *style) {
+    add_head(&(struct table_maker){ style, .columns = style->columns }, document);
+}
+
+void table_stream_entry(struct document *document, const struct results *results,
+                        const struct table_style *style, const struct entry *entry, size_t runs) {
+    struct results row = { .entry = calloc(results->count, sizeof(struct entry *)) };
+    if (row.entry == NULL) {
         document->lacks_memory = true;
         return;
     }
 
-    add_table(&self, results, document);
-    for (size_t i = 0; i < results->count; i++)
-        self.is_of_store |= results->entry[i]->has_store;
-    self.style = &store_style;
-    if (self.is_of_store)
-        add_table(&self, results, document);
+    for (size_t i = 0; i < results->count; i++) {
+        if (text_equal(results->entry[i]->group, entry->group))
+            row.entry[row.count++] = results->entry[i];
+    }
 
-    add_legend(&self, document);
-    free(self.ranked);
+    struct table_maker self;
+    struct entry_group group = { 0 };
+    if (row.count >= runs && table_next_group(&row, &group) && row.entry[row.count - 1] == entry &&
+        begin_table(&self, &row, style, document)) {
+        add_rows(&self, &group, document);
+        free(self.ranked);
+    }
+
+    free(row.entry);
+}
+
+void table_stream_end(struct document *document, const struct results *results,
+                      const struct table_style *style, size_t runs) {
+    struct table_maker self;
+    if (begin_table(&self, results, style, document))
+        finish_table(&self, results, runs, document);
 }

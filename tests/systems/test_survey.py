@@ -5,9 +5,11 @@
 
 import json
 import re
+import shutil
+import subprocess
 
 import pytest
-from lib import FAIL, INCONCLUSIVE, NOTEBOOK, PASS, SECOND_US, USAGE, wait_for
+from lib import ENVIRONMENT, FAIL, INCONCLUSIVE, NOTEBOOK, PASS, PROGRAM, SECOND_US, USAGE, wait_for
 
 RELUCTANT = "tests/data/systems/reluctant.sh"
 SERVICE = "--store tests/data/systems/idle-store.sh --works job --overlap 0 --set idle=300ms"
@@ -65,6 +67,47 @@ def test_an_interrupted_survey_reports_its_finished_rows(cli):
     assert "still to play" in cli.read("report.md")
 
 
+def test_a_row_is_printed_while_others_run_and_survives_an_interrupt(cli):
+    options = "-n 2 --only kill,kill-all --set patience=10m -j 2"  # `kill` never fails over
+    with cli.start(f"survey {options} -- {NOTEBOOK}"):
+        wait_for(lambda: "PASS" in cli.read("stdout"))
+    output = cli.read("stdout")
+
+    assert re.findall(r"^  (kill\S*) .* (\w+)$", output, re.MULTILINE) == [("kill-all", "PASS")]
+    assert "Interrupted before their verdict: kill." in output
+
+
+@pytest.mark.skipif(not shutil.which("tmux"), reason="it needs tmux")
+def test_a_terminal_shows_the_running_rows_until_ctrl_c(cli):
+    def tmux(*words):
+        command = ["tmux", "-f", "/dev/null", "-S", "socket", *words]
+        environment = ENVIRONMENT | {"SHELL": "/bin/sh"}
+        return subprocess.check_output(command, cwd=cli.folder, env=environment, text=True)
+
+    def screen():
+        return tmux("capture-pane", "-p")
+
+    survey = f"{PROGRAM} survey -n 2 --only kill,pause --set patience=10m -j 2 -- {NOTEBOOK}"
+    tmux("new", "-d", "-x", "80", "-y", "24", f"trap : INT; {survey}; echo exit $?; cat")
+    try:
+        running = r"verdict\n0 of 2 runs done\n(  \w+ +\d+ s  failover.*\n){2}"
+        wait_for(lambda: re.search(running, screen()))
+        tmux("send-keys", "C-c")
+        wait_for(lambda: "exit 130" in screen())
+        assert "verdict\n- Interrupted before their verdict: kill, pause.\n" in screen()
+        assert "waiting" not in screen()
+    finally:
+        tmux("kill-server")
+
+
+def test_common_faults_start_first_and_the_report_has_a_fixed_order(cli):
+    done = cli(f"survey --only follower-partition,switchover -j 1 --report r.md -- {RELUCTANT} 1")
+    report = cli.read("r.md")
+
+    assert done.stdout.index("  switchover ") < done.stdout.index("  follower-partition ")
+    assert report.index("| follower-partition") < report.index("| switchover")
+
+
 def test_shards_that_repeat_their_faults_add_up(cli):
     for shard in 1, 2:
         options = f"--only kill-all,follower-partition --repeat 2 -j 2 --shard {shard}/2"
@@ -95,6 +138,25 @@ def test_an_invalid_procedure_is_rejected(cli, pair, error):
     assert error in done.stderr
 
 
+@pytest.mark.parametrize("cost", ["10 20", "10 20 0", "10 20 30 40", "small"])
+def test_an_invalid_cost_is_rejected(cli, cost):
+    cli.write("wrong", cli.read(RELUCTANT).replace("# client", f"# cost: {cost}\n# client"))
+    done = cli("survey -- ./wrong")
+
+    assert done.returncode == USAGE
+    assert "expected three numbers" in done.stderr
+
+
+@pytest.mark.needs("redis")
+def test_a_setting_that_is_in_force_is_not_recommended(cli):
+    row = cli.survey("partition", "--timeouts short -- redis --min-replicas-to-write 1")
+
+    assert row["exit"] == FAIL
+    assert row["fault_us"] >= 3 * SECOND_US
+    assert row["told"]["advice"]
+    assert "min-replicas-to-write" not in str(row["told"]["advice"])
+
+
 # ---- links ----
 
 
@@ -120,6 +182,7 @@ def test_each_link_has_a_row_and_the_last_has_another_leader(cli):
         "B (first follower) and C (last follower)",
         "B (leader) and C (last follower)",
     ]
+    assert [row["told"]["label"] for row in rows.values()][1:3] == ["A(leader)-C", "B-C"]
 
     cli.write("fixed", cli.read(RELUCTANT).replace("# actions: resign", ""))
     assert "`switchover-first` needs" in rerun(cli, rows["link-cut-4"], "-- ./fixed").stderr
@@ -145,10 +208,17 @@ def test_a_correct_lock_passes_and_its_faults_outlast_the_lease(cli):
     assert rerun(cli, row, f"{SERVICE} {FLOCK}").returncode == PASS
 
 
-def test_a_lock_that_is_never_freed_fails_in_every_shard(cli):
-    options = "--only crash --shard 2/2 --lease 1s --set fault-time=1s,patience=15s"
-    rows = cli.runs("survey", f"{options} {SERVICE} {MKDIR}")
+def test_a_lock_that_is_never_freed_fails_the_row_without_a_fault(cli):
+    row = cli.survey("no-fault", f"--lease 1s --set fault-time=1s,patience=15s {SERVICE} {MKDIR}")
 
-    assert rows["no-fault"]["phases"]["recovery"]["last_step"]["result"] == "failed"
-    assert rows["crash"]["skipped"]
-    assert rerun(cli, rows["no-fault"], f"{SERVICE} {MKDIR}").returncode == FAIL
+    assert row["phases"]["recovery"]["last_step"]["result"] == "failed"
+    assert rerun(cli, row, f"{SERVICE} {MKDIR}").returncode == FAIL
+
+
+def test_a_service_without_a_lock_fails_the_baseline_of_each_row(cli):
+    rows = cli.runs("survey", f"--only kill,store-pause --lease 1s {SERVICE} -- sh -c '{WORK}'")
+
+    assert {name: (row["exit"], row.phases()["baseline"]) for name, row in rows.items()} == {
+        "kill": (FAIL, "failed"),
+        "store-pause": (FAIL, "failed"),
+    }

@@ -20,7 +20,7 @@ int main(void) {
     ok(status != -1 && WIFEXITED(status) && WEXITSTATUS(status) == 128 + SIGINT, "^C ends it (%#x)",
        (unsigned)status);
     const char *sum = strstr(pty.output, "ERROR");
-    ok(sum != NULL && sum - pty.output > 4 && memcmp(sum - 4, "\r\033[K", 4) == 0,
+    ok(sum != NULL && sum - pty.output > 4 && memcmp(sum - 4, "\r\033[J", 4) == 0,
        "the verdict begins on an empty line");
     pty_close(&pty);
     return tap_end();

@@ -20,6 +20,7 @@ static inline void begin_results(void) {
     results_init(&results, &survey_results);
     results.subject = "It";
     results.total[SURVEY_NODES] = 3;
+    results.total[SURVEY_REPEATS] = 1;
 }
 
 static inline struct entry *add_entry(const char *name) {
@@ -30,6 +31,7 @@ static inline struct entry *add_entry(const char *name) {
     text_copy(run.spec.header.scenario, sizeof run.spec.header.scenario, name);
 
     run_result_of_monitor(&monitor, monitor.state.now_us, &run.result);
+    survey_entry_plan(&results, &monitor.header, row.plan.fault);
     return survey_entry_add(&results, &run);
 }
 

@@ -1,8 +1,8 @@
-/* Plays the real clusters of a campaign side by side, as many as the machine carries.
+/* Runs the real clusters of a campaign in parallel: --jobs of them, or else as many as fit on the
+ * machine by their static cost.
  *
- * Each run is played by a worker: a forked copy of this process, with a temporary folder of its
- * own, so that whatever happens to it costs only that run.  A run that its neighbours have
- * disturbed is played again with fewer.  No session may be open in this process meanwhile. */
+ * Each run has a worker: a forked copy of this process with its own temporary folder, so that a
+ * crash affects only that run.  No session may be open in this process meanwhile. */
 #pragma once
 
 #include "campaign/executor.h"

@@ -24,11 +24,6 @@ void survey_fault_add_beginning(const struct fault_form *self, struct form_words
 /* Returns the statements that repair it, or "". */
 const char *survey_fault_repair(const struct fault_form *self);
 
-/* Is it the row without a fault, against which the others are held? */
-static inline bool survey_fault_is_baseline(const struct fault_form *self) {
-    return self->survey->course == COURSE_NO_FAULT;
-}
-
 /* Returns the fault of this name for the subject of the header, or NULL if that has none. */
 const struct fault_form *survey_fault_find(const char *name, const struct trace_header *header);
 /* Returns why it has none, to follow the name in a sentence; static storage. */

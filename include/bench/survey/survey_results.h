@@ -5,16 +5,22 @@
 #include "campaign/results.h"
 #include "core/trace/summary.h"
 
+#define SURVEY_HEADING "fault" /* of the first column */
+
 /* Each may be SUMMARY_UNMEASURED. */
 enum survey_figure {
     SURVEY_FAILED_BY,    /* the enum summary_number that says all about a failure */
     SURVEY_LAST_STEP_US, /* until another copy of a service worked in the last step */
+    SURVEY_OUTAGE_US,    /* the longest single outage: of the application, if there is one */
     SURVEY_FIGURES
 };
 
 enum survey_total {
     SURVEY_NODES,
     SURVEY_FAULT_US, /* --set fault-time, or 0 */
+    SURVEY_REPEATS,  /* the runs of each row */
+    SURVEY_COLUMNS,  /* these two are as in struct table_style */
+    SURVEY_NAME_COLS,
 };
 
 /* As SURVEY_FAILED_BY, the downtime is always the application's. */

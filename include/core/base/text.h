@@ -35,6 +35,7 @@ void text_add_n(struct text *self, const char *string, size_t length);
 /* Adds one byte.  A character that does not fit is left out as a whole, so the bytes of it that
  * were added are taken back, and nothing is added afterwards. */
 void text_add_char(struct text *self, char c);
+void text_add_blanks(struct text *self, int count);   /* none if count is negative */
 void text_add_code(struct text *self, uint32_t code); /* a code point, as UTF-8 */
 /* Copies a string into a buffer of `bytes`, cut between two characters if it does not fit. */
 void text_copy(char *out, size_t bytes, const char *string);

@@ -1,6 +1,6 @@
 /* The progress of a command, on stderr: its headline, and a wait that lasts.
  *
- * On a terminal that is one line, which changes in place.  Elsewhere it is at most a line a minute.
+ * On a terminal that changes in place.  Elsewhere it is at most a line a minute.
  * Whatever may take long brackets that with waiting_begin() and waiting_end().  A thread of this
  * module then shows the line, so the waiter is free to block.  Any thread may call these functions.
  * Times are real time.
@@ -13,7 +13,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 
-enum { WAITING_BYTES = 600 };
+enum { WAITING_BYTES = 600, WAITING_TASKS_BYTES = 16000 };
 
 /* A wait that has begun.  Zero is none, and every function here accepts that. */
 struct wait_handle {
@@ -35,10 +35,10 @@ void waiting_stop_thread(void);
  * the words of each wait that begins or changes, and "" when one ends. */
 void waiting_hand_over(void (*take)(const char *what, bool is_urgent));
 
-/* Says how far the command is: "WORDS, about 2 min left; DETAIL".  left_us may be TIME_NEVER, and
- * `detail` may be "".
+/* Sets the headline: "WORDS, about 2 min left".  left_us may be TIME_NEVER.  `tasks` has a line for
+ * each thing in progress, or is "".  A terminal shows those that fit, and a log only the first.
  * This starts no thread, but shows the line itself if that is due, so call it often. */
-void waiting_headline(const char *words, int64_t left_us, const char *detail);
+void waiting_headline(const char *words, int64_t left_us, const char *tasks);
 /* Removes the headline, also from the terminal. */
 void waiting_end_headline(void);
 /* Takes the line off the terminal for a moment, before other output.  io/print.h does so itself. */

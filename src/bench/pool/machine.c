@@ -11,6 +11,7 @@
 #include "runtime/threads/core_meter.h"
 #include "runtime/threads/sys.h"
 
+#define USABLE_FRACTION 0.75
 enum { FILE_BYTES = 4096 };
 
 /* Returns the number that follows `key` in a file, or -1 if there is none, as for "max". */
@@ -85,7 +86,6 @@ struct machine machine_read(const char *folder) {
     const int64_t available_kib = read_number("/proc", "meminfo", "MemAvailable:");
     struct machine self = {
         .cores = cores.cores > 0 ? cores.cores : 1,
-        .used_us = (cores.used_ns + cores.stolen_ns) / 1000,
         .free_memory_bytes = available_kib >= 0 ? available_kib * 1024 : MACHINE_UNLIMITED,
         .free_disk_bytes = MACHINE_UNLIMITED,
         .memory_kills = -1,
@@ -103,4 +103,11 @@ struct machine machine_read(const char *folder) {
     read_groups(&self, list, ":cpu:", "/sys/fs/cgroup/cpu");
     read_groups(&self, list, ":memory:", "/sys/fs/cgroup/memory");
     return self;
+}
+
+bool machine_fits(const struct machine *self, struct resources total) {
+    return (double)total.millicores / 1000 <= USABLE_FRACTION * self->quota_cores &&
+           (double)(total.memory_mib * MIB_BYTES) <=
+               USABLE_FRACTION * (double)self->free_memory_bytes &&
+           (double)(total.disk_mib * MIB_BYTES) <= USABLE_FRACTION * (double)self->free_disk_bytes;
 }

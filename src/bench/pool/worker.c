@@ -29,7 +29,6 @@
 #include "runtime/threads/core_meter.h"
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
-#include "systems/node/cpu_share.h"
 
 #ifdef __linux__
 #include <sys/prctl.h>
@@ -38,7 +37,8 @@
 #define STOP_US (20 * US_PER_S) /* longer than io/interrupt.h gives it after a signal */
 
 struct worker_page {
-    atomic_bool is_ready, is_urgent;
+    const char *_Atomic phase; /* a literal, which has the same address in both processes */
+    atomic_bool is_urgent;
     char wait[WAITING_BYTES]; /* only shown, so a torn reading does no harm */
 
     /* These are read when the worker has ended. */
@@ -52,8 +52,8 @@ struct worker_page {
 
 static struct worker_page *own_page; /* NULL in the parent */
 
-static void note_ready(void) {
-    own_page->is_ready = true;
+static void set_phase(const char *name) {
+    own_page->phase = name;
 }
 
 static void show_wait(const char *what, bool is_urgent) {
@@ -64,7 +64,7 @@ static void show_wait(const char *what, bool is_urgent) {
 
 /* Our copy of the job has the same address as the parent's, so its pointers hold there, too. */
 static void play(struct job *job) {
-    job->run.spec.on_started = note_ready;
+    job->run.spec.on_phase = set_phase;
     job_play(job);
     (void)fflush(stdout);
 
@@ -81,7 +81,7 @@ static _Noreturn void work(const struct worker *self, struct job *job, pid_t par
         dup2(fileno(self->file[WORKER_ERRORS]), STDERR_FILENO) < 0)
         _exit(EXIT_ENVIRONMENT);
 
-    cpu_share_begin();
+    (void)setsid(); /* Ctrl-C goes to the parent alone, which then stops us */
 
     own_page = self->page;
     waiting_hand_over(show_wait);
@@ -208,14 +208,8 @@ void worker_free(struct worker *self) {
     *self = (struct worker){ 0 };
 }
 
-void worker_move(struct worker *to, struct worker *from) {
-    worker_free(to);
-    *to = *from;
-    *from = (struct worker){ 0 };
-}
-
-bool worker_is_ready(const struct worker *self) {
-    return self->page->is_ready;
+const char *worker_phase(const struct worker *self) {
+    return self->page->phase;
 }
 
 bool worker_describe_wait(const struct worker *self, struct text *out) {
@@ -223,10 +217,6 @@ bool worker_describe_wait(const struct worker *self, struct text *out) {
     memcpy(wait, self->page->wait, sizeof wait - 1);
     text_addf(out, "%s", wait);
     return self->page->is_urgent;
-}
-
-const struct run_result *worker_result(const struct worker *self) {
-    return self->page != NULL && self->page->has_played ? &self->page->run.result : NULL;
 }
 
 void worker_describe_death(const struct worker *self, struct text *out) {
@@ -242,7 +232,7 @@ void worker_deliver(struct worker *self, struct job *job) {
     job->output = self->text[WORKER_OUTPUT];
     job->errors = self->text[WORKER_ERRORS];
     self->text[WORKER_OUTPUT] = self->text[WORKER_ERRORS] = NULL;
-    if (worker_result(self) == NULL)
+    if (self->page == NULL || !self->page->has_played)
         return;
 
     job->has_result = true;

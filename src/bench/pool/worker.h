@@ -1,4 +1,4 @@
-/* A worker: the forked process that plays one try of a job. */
+/* A worker: the forked process that runs one job. */
 #pragma once
 
 #include <stdbool.h>
@@ -7,7 +7,6 @@
 #include <sys/types.h>
 
 #include "campaign/executor.h"
-#include "campaign/run.h"
 #include "core/base/error.h"
 #include "core/base/text.h"
 
@@ -33,18 +32,14 @@ bool worker_has_ended(struct worker *self);
 /* Frees one that does not run, with any scratch files that were not delivered, and leaves zeroes.
  */
 void worker_free(struct worker *self);
-/* Frees *to, and moves one that has ended there.  *from becomes zeroes. */
-void worker_move(struct worker *to, struct worker *from);
 
-/* Has its cluster started? */
-bool worker_is_ready(const struct worker *self);
+/* Returns the latest phase of its run (see run_spec.on_phase), or NULL while the cluster starts. */
+const char *worker_phase(const struct worker *self);
 /* Adds what completes "waiting for ...", if anything.  Returns whether that is urgent. */
 bool worker_describe_wait(const struct worker *self, struct text *out);
 
 /* The rest is for one that does not run. */
 
-/* Returns NULL unless it has played its run. */
-const struct run_result *worker_result(const struct worker *self);
 /* Says how one without a result has ended. */
 void worker_describe_death(const struct worker *self, struct text *out);
 /* Gives the job what it has printed, and the run if it has played that. */

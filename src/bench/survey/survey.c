@@ -1,9 +1,5 @@
 /* A position is a fault.  The further rows of `link-cut` are its parts, and are added as soon as
- * the first cluster has shown how many links differ.
- *
- * The baseline is the row of a service that has no fault.  The other rows run beside it, but their
- * results are held back until it has ended, and are dropped if it has failed.  So each shard plays
- * it, though only the first one tells of a pass. */
+ * the first cluster has shown how many links differ. */
 #include "bench/survey/survey.h"
 
 #include <stdlib.h>
@@ -24,15 +20,7 @@
 #include "runtime/session/setup.h"
 #include "runtime/threads/sys.h"
 #include "systems/subject/session/machine_probe.h"
-#include "systems/subject/subjects.h"
 #include "systems/subject/trace/setup.h"
-
-#define USUAL_PHASE_US (10 * US_PER_S)
-
-struct held_run {
-    struct held_run *next;
-    struct campaign_run *run;
-};
 
 struct survey {
     const struct survey_request *request;
@@ -40,40 +28,9 @@ struct survey {
     struct survey_board *board;
     struct run_place next_link; /* its part is 0 until `link-cut` has begun */
     struct scenario scenario;   /* of the row at hand */
-
-    bool lacks_baseline;    /* it belongs to another shard, and is still to be played */
-    uint64_t baselines_due; /* runs of it that have not ended */
-    bool has_baseline_failed;
-    struct held_run *held; /* in the order in which they have ended */
 };
 
-static bool is_of_service(const struct survey_request *request) {
-    return request->spec.header.subject == &subject_service;
-}
-
-static bool is_in_shard(const struct survey_request *request, int position) {
-    return (uint64_t)position % request->limits.shard.count + 1 == request->limits.shard.index;
-}
-
-static bool is_baseline(const struct campaign_run *run) {
-    const struct survey_row *row = run->own;
-    return survey_fault_is_baseline(row->plan.fault);
-}
-
 /* ---- planning a run ---- */
-
-/* Returns a rough length of a row, for the progress and so that the long rows start first. */
-static int64_t expected_us(const struct survey_request *request, const struct fault_form *fault) {
-    const struct trace_header *header = &request->spec.header;
-    const int64_t failover_us = system_setup(header)->failover_us;
-    const int64_t us = time_max(failover_us, request->fault_us) + 2 * USUAL_PHASE_US;
-
-    if (fault->survey->course == COURSE_ROLLING)
-        return us + header->elect.nodes * USUAL_PHASE_US;
-    if (fault->survey->course == COURSE_NO_FAULT)
-        return us + (request->fault_us > 0 ? request->fault_us : SURVEY_SOAK_US);
-    return us;
-}
 
 static void plan_run(struct survey *self, const struct fault_form *fault,
                      struct campaign_run *run) {
@@ -96,8 +53,7 @@ static void plan_run(struct survey *self, const struct fault_form *fault,
     system_setup(&run->spec.header)->moves_first_leader |=
         run->place.part > 0 && (int)run->place.part == self->board->link_count;
 
-    run->expected_us = expected_us(request, fault);
-    run->priority = (int)time_min(run->expected_us / US_PER_S, INT32_MAX);
+    run->priority = (int)fault->survey->priority;
 }
 
 /* Can the system have the fault, on this machine?  If not, *info says why. */
@@ -151,16 +107,6 @@ static enum campaign_next next_fault(struct survey *self, struct campaign_run *r
 
 static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
     struct survey *self = campaign->context;
-    if (self->has_baseline_failed)
-        return NEXT_NONE;
-
-    if (self->lacks_baseline) {
-        self->lacks_baseline = false;
-        run->place.position = 0;
-        plan_run(self, self->request->fault[0], run);
-        return NEXT_EXTRA;
-    }
-
     if (has_further_link(self)) {
         run->place = self->next_link;
         self->next_link.part++;
@@ -169,11 +115,6 @@ static enum campaign_next next(struct campaign *campaign, struct campaign_run *r
     }
 
     return run->place.position < campaign->count ? next_fault(self, run) : NEXT_NONE;
-}
-
-static bool wants(const struct campaign *campaign, const struct campaign_run *run) {
-    const struct survey *self = campaign->context;
-    return !self->has_baseline_failed || is_baseline(run);
 }
 
 static void play(const struct campaign *campaign, struct campaign_run *run) {
@@ -203,7 +144,8 @@ static void report(struct reporter *reporter, struct entry *entry, struct campai
         results->show = shown;
 }
 
-static void add_entry(struct survey *self, struct campaign_run *run) {
+static void take(struct campaign *campaign, struct campaign_run *run) {
+    struct survey *self = campaign->context;
     const struct survey_row *row = run->own;
     struct entry *entry = survey_entry_add(&self->reporter.results, run);
     if (entry == NULL)
@@ -218,59 +160,6 @@ static void add_entry(struct survey *self, struct campaign_run *run) {
     add_repetition(&self->reporter.results, row, entry);
     report(&self->reporter, entry, run);
     entry->scenario = NULL;
-}
-
-static void hold(struct survey *self, struct campaign_run *run) {
-    struct held_run **end = &self->held;
-    while (*end != NULL)
-        end = &(*end)->next;
-
-    *end = calloc(1, sizeof **end);
-    if (*end != NULL)
-        (*end)->run = campaign_run_hold(run);
-    else
-        self->reporter.results.lacks_memory = true;
-}
-
-static void release_held(struct survey *self) {
-    while (self->held != NULL) {
-        struct held_run *held = self->held;
-        self->held = held->next;
-        if (!self->has_baseline_failed)
-            add_entry(self, held->run);
-
-        campaign_run_release(held->run);
-        free(held);
-    }
-}
-
-static void take_baseline(struct survey *self, struct campaign_run *run) {
-    const struct run_result *result = &run->result;
-    self->has_baseline_failed |= result->has_started && (result->verdict.exit == EXIT_VIOLATED ||
-                                                         result->cause == CAUSE_BUSY_MACHINE);
-    if (is_in_shard(self->request, 0) || result->verdict.exit != EXIT_HOLDS)
-        add_entry(self, run);
-    if (--self->baselines_due == 0)
-        release_held(self);
-}
-
-static void take(struct campaign *campaign, struct campaign_run *run) {
-    struct survey *self = campaign->context;
-    if (is_baseline(run))
-        take_baseline(self, run);
-    else if (self->baselines_due > 0)
-        hold(self, run);
-    else
-        add_entry(self, run);
-}
-
-static void skip_other_rows(struct survey *self) {
-    for (int i = 1; i < self->request->fault_count; i++) {
-        const struct fault_form *fault = self->request->fault[i];
-        struct err_info why;
-        if (is_in_shard(self->request, i) && check_fault(self, fault, &why) == ERR_NONE)
-            survey_entry_add_skipped(&self->reporter.results, fault->name, (uint64_t)i);
-    }
 }
 
 static int check_all_faults(struct survey *self) {
@@ -298,6 +187,10 @@ static int play_all(struct survey *self) {
     results->subject = results_copy(results, phrases_of(&request->spec.header).name);
     results->total[SURVEY_NODES] = request->spec.header.elect.nodes;
     results->total[SURVEY_FAULT_US] = request->fault_us;
+    results->total[SURVEY_REPEATS] = (int64_t)request->limits.repeats;
+    for (int i = 0; i < request->fault_count; i++)
+        survey_entry_plan(results, &request->spec.header, request->fault[i]);
+    reporter_introduce(&self->reporter);
 
     struct campaign campaign = {
         .context = self,
@@ -308,13 +201,8 @@ static int play_all(struct survey *self) {
         .next = next,
         .play = play,
         .take = take,
-        .wants = wants,
     };
     campaign_play(&campaign, &request->limits);
-
-    release_held(self);
-    if (self->has_baseline_failed)
-        skip_other_rows(self);
     results_add_campaign(results, &campaign);
 
     return reporter_close(&self->reporter);
@@ -330,11 +218,6 @@ int survey_play(const struct survey_request *request) {
 
     self->request = request;
     self->board = board;
-    if (is_of_service(request) && request->limits.shard.index <= (uint64_t)request->fault_count) {
-        self->lacks_baseline = !is_in_shard(request, 0);
-        self->baselines_due = self->lacks_baseline ? 1 : request->limits.repeats;
-    }
-
     const int exit = play_all(self);
 
     (void)munmap(board, sizeof *board);

@@ -6,10 +6,12 @@
 
 #include "bench/survey/survey_advice.h"
 #include "bench/survey/survey_evidence.h"
+#include "bench/survey/survey_faults.h"
 #include "bench/survey/survey_results.h"
 #include "bench/survey/survey_row.h"
 #include "campaign/results_json.h"
 #include "campaign/run_entry.h"
+#include "campaign/table.h"
 #include "core/base/text.h"
 #include "core/judge/verdict.h"
 #include "core/trace/summary.h"
@@ -17,6 +19,7 @@
 #include "systems/subject/judge/properties.h"
 #include "systems/subject/session/stores.h"
 #include "systems/subject/session/systems.h"
+#include "systems/subject/trace/action.h"
 #include "systems/subject/trace/client_summary.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/impact.h"
@@ -47,6 +50,12 @@ static void describe_link(const struct survey_row *row, struct text *out) {
 
 static void describe_details(const struct survey_row *row, struct text *out) {
     text_addf(out, "%s\n", row->plan.fault->survey->legend);
+    if (has_cut_link(row)) {
+        text_add(out, "this link is between ");
+        describe_link(row, out);
+        text_add_char(out, '\n');
+    }
+
     for (enum survey_phase phase = 0; phase < SURVEY_PHASES; phase++) {
         if (phase == PHASE_LAST_STEP && !survey_row_has_last_step(row))
             break;
@@ -54,6 +63,44 @@ static void describe_details(const struct survey_row *row, struct text *out) {
         evidence_describe_labelled(row, phase, out);
         text_add_char(out, '\n');
     }
+
+    if (survey_row_last_step_us(row) != SUMMARY_UNMEASURED)
+        text_addf(
+            out,
+            "that takeover, after a final crash of the leader, took %s and is not in the table\n",
+            summary_time(survey_row_last_step_us(row)).data);
+}
+
+/* Names the link that was cut, and the operator procedure that the recovery relied on. */
+static void add_label(struct results *results, const struct survey_row *row, struct entry *entry) {
+    const struct survey_link_end *end = row->link.end;
+    const char *procedure = row->procedure.action.data;
+    struct text label = text_local(WORDS_BYTES);
+
+    if (has_cut_link(row))
+        text_addf(&label, "%s%s-%s", node_name(end[0].node),
+                  end[0].node == row->phase[PHASE_FAULT].leader ? "(leader)" : "",
+                  node_name(end[1].node));
+    if (!set_is_empty(row->procedure.nodes)) {
+        text_addf(&label, "%s[%s]", label.length > 0 ? " " : "", procedure);
+        results_add_lines(
+            results, &results->notes,
+            text_temp("[%s]: The repair included this operator procedure.", procedure));
+    }
+
+    entry->label = results_copy(results, label.data);
+}
+
+/* Returns 0 for a fault that is over at once, or that the system may end by itself. */
+static int64_t held_us(const struct survey_row *row) {
+    const struct fault_form *fault = row->plan.fault;
+    const enum survey_course course = fault->survey->course;
+    if ((course != COURSE_LASTING && course != COURSE_EACH_LINK) ||
+        (fault->traits & TRAIT_MAY_HEAL) != 0 || survey_fault_repair(fault)[0] == '\0' ||
+        row->repair_us == TIME_NEVER)
+        return 0;
+
+    return time_max(row->repair_us - row->fault_us, 0);
 }
 
 static void describe_jobs(const struct campaign_run *run, struct text *out) {
@@ -124,12 +171,6 @@ static void describe_system(const struct campaign_run *run, struct entry *entry,
     if (violated == PROPERTY_A1)
         entry->figure[SURVEY_FAILED_BY] = SURVEY_BY_APP;
 
-    if (has_cut_link(run->own)) {
-        text_add(&words->remarks, "between ");
-        describe_link(run->own, &words->remarks);
-        text_add_char(&words->remarks, '\n');
-    }
-
     run_explain(run, violated == PROPERTY_A1 ? &words->remedies : &words->remarks);
     summary_describe_mishaps(&entry->summary, "", &words->remarks);
     describe_hidden(run, &words->remarks);
@@ -175,6 +216,10 @@ static void take_numbers(const struct survey_row *row, struct entry *entry) {
             summary->jobs = whole.jobs;
         entry->figure[SURVEY_LAST_STEP_US] = survey_row_last_step_us(row);
     }
+
+    entry->fault_us = held_us(row);
+    entry->figure[SURVEY_OUTAGE_US] =
+        summary->app.is_measured ? summary->app.worst_us : summary->longest.length_us;
 
     const struct phase_evidence *failover = &row->phase[PHASE_FAILOVER];
     const struct fault_survey *fault = row->plan.fault->survey;
@@ -302,7 +347,9 @@ static void note_clause(struct results *results, struct text *clause) {
 
 static void note_methods(struct results *results, const struct campaign_run *run) {
     struct text client = text_local(WORDS_BYTES), members = text_local(WORDS_BYTES);
-    if (run->result.verdict.summary.downtime_us != SUMMARY_UNMEASURED)
+    const struct verdict *verdict = &run->result.verdict;
+    if (verdict->has_store ? verdict->store.downtime_us > 0
+                           : verdict->summary.downtime_us != SUMMARY_UNMEASURED)
         header_add_client(&run->spec.header, &client);
     health_describe_method(&system_state(&run->result.account)->health, &members);
 
@@ -310,34 +357,16 @@ static void note_methods(struct results *results, const struct campaign_run *run
     note_clause(results, &members);
 }
 
-static void clear_figures(struct entry *entry) {
-    for (int i = 0; i < SURVEY_FIGURES; i++)
-        entry->figure[i] = SUMMARY_UNMEASURED;
-}
-
-void survey_entry_add_skipped(struct results *results, const char *fault, uint64_t position) {
-    struct entry *entry = results_add(results, fault, fault);
-    if (entry == NULL)
-        return;
-
-    clear_figures(entry);
-    entry->place.position = position;
-    entry->is_skipped = true;
-    entry->reason = "the row " SURVEY_NO_FAULT " has not passed";
-    results_add_lines(
-        results, &results->notes,
-        "The other rows are skipped: what a fault does cannot be told until " SURVEY_NO_FAULT
-        " passes.");
-}
-
 struct entry *survey_entry_add(struct results *results, const struct campaign_run *run) {
     struct entry *entry = run_entry_add(results, run, run->spec.header.scenario);
     if (entry == NULL)
         return NULL;
 
-    clear_figures(entry);
+    for (int i = 0; i < SURVEY_FIGURES; i++)
+        entry->figure[i] = SUMMARY_UNMEASURED;
     if (entry->is_measured) {
         replace_words(results, run, entry);
+        add_label(results, run->own, entry);
         note_methods(results, run);
         note_caveats(results, run);
         note_assumptions(results, run);
@@ -345,4 +374,34 @@ struct entry *survey_entry_add(struct results *results, const struct campaign_ru
     }
 
     return entry;
+}
+
+/* ---- the layout of the table ---- */
+
+static void widen_names(struct results *results, const char *name) {
+    if (text_columns(name) > results->total[SURVEY_NAME_COLS])
+        results->total[SURVEY_NAME_COLS] = text_columns(name);
+}
+
+void survey_entry_plan(struct results *results, const struct trace_header *header,
+                       const struct fault_form *fault) {
+    const struct system_setup *setup = system_setup(header);
+    int64_t *columns = &results->total[SURVEY_COLUMNS];
+
+    *columns |= 1 << SUMMARY_FAILOVER | 1 << SUMMARY_DOWNTIME | 1 << SUMMARY_SPLIT_BRAIN;
+    if (fault->survey->scope == FOR_SYSTEM && setup->has_clients && !setup->stores_nothing)
+        *columns |= 1 << SUMMARY_LOST_WRITES;
+    if (setup->has_app)
+        *columns |= 1 << APP_COLUMN;
+    if (setup->groups.has_job)
+        *columns |= 1 << REPEATED_COLUMN;
+    if (setup->groups.has_job && setup->every_us > 0)
+        *columns |= 1 << SKIPPED_COLUMN;
+
+    const struct short_text procedure = action_for_fault(setup->procedures, fault->name);
+    widen_names(results, results->total[SURVEY_REPEATS] > 1 ? "  worst of 10" : SURVEY_HEADING);
+    widen_names(results,
+                text_temp("%s%s%s", fault->name,
+                          fault->survey->course == COURSE_EACH_LINK ? "-2 A(leader)-B" : "",
+                          procedure.data[0] != '\0' ? text_temp(" [%s]", procedure.data) : ""));
 }

@@ -3,9 +3,13 @@
 
 #include "campaign/campaign.h"
 #include "campaign/results.h"
+#include "core/scenario/faults.h"
+#include "core/trace/header.h"
 
 /* run->own is its struct survey_row, and the header's scenario names the row of the table.
  * Returns NULL without memory. */
 struct entry *survey_entry_add(struct results *results, const struct campaign_run *run);
-/* Adds the entry of a fault that is not judged, because the service fails even without it. */
-void survey_entry_add_skipped(struct results *results, const char *fault, uint64_t position);
+
+/* Widens the table in results->total, so that it can show the rows of this fault. */
+void survey_entry_plan(struct results *results, const struct trace_header *header,
+                       const struct fault_form *fault);

@@ -8,7 +8,7 @@
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/impact.h"
 
-static const char *const phase_names[SURVEY_PHASES] = { "baseline", "fault", "failover", "recovery",
+const char *const survey_phase_names[SURVEY_PHASES] = { "baseline", "fault", "failover", "recovery",
                                                         "last step" };
 static const char *const result_names[] = {
     [PHASE_NOT_REACHED] = "not-reached",   [PHASE_SKIPPED] = "skipped", [PHASE_PASSED] = "passed",
@@ -142,7 +142,7 @@ void evidence_describe(const struct survey_row *row, enum survey_phase phase, st
 void evidence_describe_labelled(const struct survey_row *row, enum survey_phase phase,
                                 struct text *out) {
     const enum phase_result result = row->phase[phase].result;
-    text_addf(out, "%s %s: ", phase_names[phase],
+    text_addf(out, "%s %s: ", survey_phase_names[phase],
               result == PHASE_NOT_REACHED ? "not reached" : result_names[result]);
     evidence_describe(row, phase, out);
 }
@@ -225,7 +225,7 @@ static void write_call(struct writer *out, const char *key, const struct operato
 static void begin_phase_json(struct writer *out, const struct survey_row *row,
                              enum survey_phase which, enum phase_result result) {
     const struct phase_evidence *phase = &row->phase[which];
-    writer_begin(out, which == PHASE_LAST_STEP ? "last_step" : phase_names[which], '{');
+    writer_begin(out, which == PHASE_LAST_STEP ? "last_step" : survey_phase_names[which], '{');
     writer_put(out, "result", result_names[result]);
     if (phase->until_us == 0)
         return;

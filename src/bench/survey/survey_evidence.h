@@ -7,6 +7,8 @@
 
 #define SURVEY_PATIENCE_ADVICE "to wait longer, give --set patience=DUR"
 
+extern const char *const survey_phase_names[SURVEY_PHASES];
+
 /* Appends a clause on what a phase has shown, or on what it lacks. */
 void evidence_describe(const struct survey_row *row, enum survey_phase phase, struct text *out);
 /* Likewise, after the name of the phase and its result. */

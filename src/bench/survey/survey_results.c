@@ -1,4 +1,4 @@
-/* Tells a survey: its table, a line for each row that needs one, and the worst with its remedy. */
+/* Formats a survey: its table, a note for each row that did not pass, and the worst result. */
 #include "bench/survey/survey_results.h"
 
 #include <ctype.h>
@@ -8,6 +8,7 @@
 #include "campaign/table.h"
 #include "core/base/error.h"
 #include "core/base/text.h"
+#include "core/base/time.h"
 #include "core/judge/verdict.h"
 #include "core/trace/summary.h"
 #include "report/document.h"
@@ -16,13 +17,22 @@
 #include "report/sections.h"
 #include "systems/subject/scenario/faults.h"
 
-enum { ROW_BYTES = 4000, SAID_BYTES = 16000 };
+#define OUTAGE_MIN_US (100 * US_PER_MS) /* a smaller difference does not show in the table */
+enum { ROW_BYTES = 4000, SAID_BYTES = 16000, NAME_COLS_MAX = 80 };
 
 /* ---- the conclusion ---- */
+
+/* Is its result independent of any fault?  Such a failure may explain those of the other rows. */
+static bool is_without_fault(const struct entry *entry) {
+    return text_equal(entry->group, SURVEY_NO_FAULT) ||
+           entry->figure[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT;
+}
 
 static bool is_worse(const struct entry *entry, const struct entry *other) {
     if (entry->exit != other->exit)
         return exit_code_worse(other->exit, entry->exit) != other->exit;
+    if (entry->exit != EXIT_HOLDS && is_without_fault(entry) != is_without_fault(other))
+        return is_without_fault(entry);
 
     const int64_t number = entry->figure[SURVEY_FAILED_BY];
     if (number != other->figure[SURVEY_FAILED_BY])
@@ -57,26 +67,53 @@ const struct entry *survey_worst_entry(const struct results *results) {
     return worst;
 }
 
+/* Is the downtime (the application's, if there is one) a sum of several outages? */
+static bool is_sum(const struct entry *entry) {
+    const struct summary *summary = &entry->summary;
+    const int64_t total_us =
+        summary->app.is_measured ? summary->app.downtime_us : summary->downtime_us;
+    const int64_t longest_us = entry->figure[SURVEY_OUTAGE_US];
+    return longest_us > 0 && total_us - longest_us >= OUTAGE_MIN_US;
+}
+
+static void describe_downtime(const struct entry *entry, const char *fault, struct text *out) {
+    const struct app_summary *app = &entry->summary.app;
+    text_addf(out, "%s caused the most downtime", fault);
+    if (app->downtime_us > 0)
+        text_addf(out, " of your application, %s%s%s", app->goes_on ? "at least " : "",
+                  summary_time(app->downtime_us).data, app->is_busy ? SUMMARY_BUSY_MARK : "");
+    else
+        text_addf(out, ", %s", summary_cell(&entry->summary, SUMMARY_DOWNTIME).data);
+
+    if (is_sum(entry))
+        text_addf(out, ", a sum of outages of up to %s",
+                  summary_time(entry->figure[SURVEY_OUTAGE_US]).data);
+}
+
+static void describe_loss(const struct entry *entry, const char *fault, struct text *out) {
+    text_add(out, fault);
+    if (entry->fault_us > 0)
+        text_addf(out, " of %s", table_fault_length(entry->fault_us).data);
+    text_addf(out, " lost %s acknowledged write%s",
+              summary_cell(&entry->summary, SUMMARY_LOST_WRITES).data,
+              plural((uint64_t)entry->summary.lost_writes));
+}
+
 static void describe_worst(const struct entry *worst, struct text *out) {
     const struct summary *summary = &worst->summary;
-    const bool is_baseline = text_equal(worst->group, SURVEY_NO_FAULT) ||
-                             worst->figure[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT;
+    const bool is_baseline = is_without_fault(worst);
     const char *fault =
         text_temp("%s %s", strspn(worst->group, "aeiou") > 0 ? "an" : "a", worst->group);
 
     if (worst->figure[SURVEY_FAILED_BY] == SUMMARY_LOST_WRITES)
-        text_addf(out, "%s lost %s acknowledged write%s", fault,
-                  summary_cell(summary, SUMMARY_LOST_WRITES).data,
-                  plural((uint64_t)summary->lost_writes));
+        describe_loss(worst, fault, out);
     else if (worst->figure[SURVEY_FAILED_BY] == SUMMARY_SPLIT_BRAIN)
         text_addf(out, "%s caused %s of split brain", fault,
                   summary_cell(summary, SUMMARY_SPLIT_BRAIN).data);
     else if (worst->figure[SURVEY_FAILED_BY] == SURVEY_BY_APP ||
-             (worst->exit == EXIT_HOLDS && summary->app.downtime_us > 0))
-        text_addf(out, "%s caused the longest downtime of your application, %s%s%s", fault,
-                  summary->app.goes_on ? "at least " : "",
-                  summary_time(summary->app.downtime_us).data,
-                  summary->app.is_busy ? SUMMARY_BUSY_MARK : "");
+             (worst->exit == EXIT_HOLDS &&
+              (summary->app.downtime_us > 0 || summary->downtime_us > 0)))
+        describe_downtime(worst, is_baseline ? "the run without any fault" : fault, out);
     else if (worst->cause == CAUSE_NOT_STARTED || worst->exit == EXIT_USAGE)
         text_add(out, worst->reason);
     else if (worst->exit != EXIT_HOLDS && is_baseline)
@@ -87,12 +124,6 @@ static void describe_worst(const struct entry *worst, struct text *out) {
                   worst->reason);
     else if (worst->exit != EXIT_HOLDS)
         text_addf(out, "with %s, %s", fault, worst->reason);
-    else if (summary->downtime_us > 0 && is_baseline)
-        text_addf(out, "the longest downtime, %s, came without any fault",
-                  summary_cell(summary, SUMMARY_DOWNTIME).data);
-    else if (summary->downtime_us > 0)
-        text_addf(out, "%s caused the longest downtime, %s", fault,
-                  summary_cell(summary, SUMMARY_DOWNTIME).data);
     else
         text_add(out, "no downtime was seen");
 }
@@ -179,8 +210,6 @@ static bool needs_reason(const struct results *results, const struct entry *entr
     const struct entry *worst = survey_worst_entry(results);
     if (entry->exit == EXIT_USAGE && worst != NULL && text_equal(entry->reason, worst->reason))
         return false;
-    if (entry->is_skipped && !entry->is_measured) /* one note speaks for all of these */
-        return false;
 
     const int64_t failed_by = entry->figure[SURVEY_FAILED_BY];
     if (failed_by == SURVEY_BEFORE_FAULT)
@@ -190,6 +219,14 @@ static bool needs_reason(const struct results *results, const struct entry *entr
            failed_by == SUMMARY_UNMEASURED && entry != worst;
 }
 
+/* Rows that end before their fault have all tested the same, so the worst stands for them. */
+static bool repeats_worst(const struct results *results, const struct entry *entry) {
+    const struct entry *worst = survey_worst_entry(results);
+    return worst != NULL && entry->figure[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT &&
+           worst->figure[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT &&
+           !text_equal(entry->group, worst->group);
+}
+
 static void add_row_lines(const struct results *results, enum audience audience,
                           struct document *out) {
     struct text said = text_local(SAID_BYTES);
@@ -197,8 +234,10 @@ static void add_row_lines(const struct results *results, enum audience audience,
 
     for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
         const struct entry *entry = group.shown;
-        struct text words = text_local(ROW_BYTES);
+        if (audience < FOR_VERBOSE && (entry->exit == EXIT_HOLDS || repeats_worst(results, entry)))
+            continue;
 
+        struct text words = text_local(ROW_BYTES);
         describe_failed_runs(&group, &words);
         if (needs_reason(results, entry)) {
             add_sentences(entry->reason, &words);
@@ -234,27 +273,31 @@ static void add_app_failures(const struct results *results, struct document *out
     }
 }
 
-static bool has_last_step(const struct results *results) {
-    for (size_t i = 0; i < results->count; i++) {
-        if (results->entry[i]->figure[SURVEY_LAST_STEP_US] != SUMMARY_UNMEASURED)
-            return true;
+static void add_legend(const struct results *results, struct document *out) {
+    bool has_sum = false, has_skip = false;
+    struct text early = text_local(ROW_BYTES), interrupted = text_local(ROW_BYTES);
+    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+        has_sum |= is_sum(group.shown);
+        has_skip |= group.shown->is_skipped;
+        if (repeats_worst(results, group.shown))
+            text_addf(&early, ", %s", group.shown->group);
+        if (table_is_interrupted(&group))
+            text_addf(&interrupted, "%s%s", interrupted.length > 0 ? ", " : "", group.shown->group);
     }
 
-    return false;
+    if (has_sum)
+        document_add(out, BLOCK_REMARK, "downtime: The sum of all outages of a run.");
+    if (has_skip)
+        document_add(out, BLOCK_REMARK, "SKIP: The fault touched nothing.");
+    if (early.length > 0)
+        document_add(out, BLOCK_ITEM, "These rows ended before their fault: %s%s.",
+                     survey_worst_entry(results)->group, early.data);
+    if (interrupted.length > 0)
+        document_add(out, BLOCK_ITEM, "Interrupted before their verdict: %s.", interrupted.data);
 }
 
-static void add_rows(const struct results *results, enum audience audience, struct document *out) {
-    const struct table_style style = { .heading = "fault",
-                                       .has_verdicts = true,
-                                       .figure_heading = "last step",
-                                       .figure = SURVEY_LAST_STEP_US,
-                                       .figure_cell = summary_time };
-    table_add(out, results, &style);
-    if (has_last_step(results))
-        document_add(out, BLOCK_REMARK,
-                     "last step: The takeover after a final crash of the leader. The other columns "
-                     "leave it out, but `explain` of a trace counts it.");
-
+static void add_notes(const struct results *results, enum audience audience, struct document *out) {
+    add_legend(results, out);
     add_row_lines(results, audience, out);
 
     struct text note = text_local(ROW_BYTES);
@@ -287,22 +330,52 @@ static void add_runs(const struct results *results, struct document *out) {
     }
 }
 
-static void describe(const struct results *results, enum audience audience, struct document *out) {
+/* The totals may come from a file, so they are limited. */
+static struct table_style terminal_style(const struct results *results) {
+    const int64_t name_cols = results->total[SURVEY_NAME_COLS];
+    return (struct table_style){
+        .heading = SURVEY_HEADING,
+        .has_verdicts = true,
+        .omits_interrupted = true,
+        .columns = (unsigned)(results->total[SURVEY_COLUMNS] & ((1 << FIGURE_COLUMN) - 1)),
+        .name_cols = name_cols > 0 && name_cols < NAME_COLS_MAX ? (int)name_cols : NAME_COLS_MAX,
+    };
+}
+
+static void introduce(const struct results *results, struct document *out) {
+    const struct table_style style = terminal_style(results);
     struct text setup = text_local(ROW_BYTES);
     describe_setup(results, &setup);
 
+    document_add(out, BLOCK_TITLE, "%s, %s", results->subject, setup.data);
+    table_stream_head(out, &style);
+}
+
+static void announce(const struct results *results, const struct entry *entry,
+                     enum audience audience, struct document *out) {
+    const struct table_style style = terminal_style(results);
+    (void)audience;
+    table_stream_entry(out, results, &style, entry, (size_t)results->total[SURVEY_REPEATS]);
+}
+
+static void describe(const struct results *results, enum audience audience, struct document *out) {
     if (audience != FOR_REPORT) {
-        document_add(out, BLOCK_TITLE, "%s, %s", results->subject, setup.data);
-        add_rows(results, audience, out);
+        const struct table_style style = terminal_style(results);
+        table_stream_end(out, results, &style, (size_t)results->total[SURVEY_REPEATS]);
+        add_notes(results, audience, out);
         document_add(out, BLOCK_RESULT, "%s\tsurvey: %s", verdict_word(results->exit),
                      results->reason);
         return;
     }
 
+    struct text setup = text_local(ROW_BYTES);
+    describe_setup(results, &setup);
     sections_add_title(out, text_temp("What faults cost %s", results->subject),
                        text_temp("Each run had a fresh cluster: %s.", setup.data));
     sections_add_verdict(out, results->exit, results->reason);
-    add_rows(results, audience, out);
+    table_add(out, results,
+              &(struct table_style){ .heading = SURVEY_HEADING, .has_verdicts = true });
+    add_notes(results, audience, out);
     add_runs(results, out);
 
     document_add(out, BLOCK_HEADING, "How to repeat the survey");
@@ -313,8 +386,14 @@ const struct results_kind survey_results = {
     .name = "survey",
     .figure[SURVEY_FAILED_BY] = "failed_by",
     .figure[SURVEY_LAST_STEP_US] = "last_step_us",
+    .figure[SURVEY_OUTAGE_US] = "longest_outage_us",
     .total[SURVEY_NODES] = { "nodes", TOTAL_IS_MAXIMUM },
     .total[SURVEY_FAULT_US] = { "fault_us", TOTAL_IS_MAXIMUM },
+    .total[SURVEY_REPEATS] = { "repeats", TOTAL_IS_MAXIMUM },
+    .total[SURVEY_COLUMNS] = { "table_columns", TOTAL_IS_BITS },
+    .total[SURVEY_NAME_COLS] = { "table_name_width", TOTAL_IS_MAXIMUM },
     .conclude = conclude,
+    .introduce = introduce,
+    .announce = announce,
     .describe = describe,
 };

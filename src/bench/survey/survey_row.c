@@ -23,6 +23,7 @@
 
 #define EFFECT_MARGIN_US (15 * US_PER_S) /* beyond P, for a fault to touch something */
 #define COMPARISON_US (5 * US_PER_S)     /* one that begins at the deadline may still finish */
+#define COMPARISON_LEAD_US US_PER_S      /* one begins so long before the end of its window */
 #define TCP_BACKOFF_MAX_US (120 * US_PER_S)
 enum {
     MAX_EXTENSIONS = 3, /* a busy machine adds at most so many timeouts to a deadline */
@@ -114,6 +115,7 @@ static struct phase_evidence *begin_phase(const struct row_step *self, enum surv
                                       .served = streak_begin(self->now_us),
                                       .leader = self->row->leader,
                                       .successor = NODE_NONE };
+    self->row->current = which;
     self->row->compared_us = TIME_NEVER;
     return phase;
 }
@@ -161,7 +163,6 @@ static bool miss_deadline(const struct row_step *self, struct phase_evidence *ph
 
 /* What a phase needs beyond one window of service. */
 struct phase_goal {
-    const char *what;  /* completes "waiting for ..." */
     int64_t until_us;  /* the service must last at least until then */
     bool needs_health; /* of all nodes, throughout the window */
     bool lacks_takeover;
@@ -264,6 +265,20 @@ static enum phase_gap find_gap(const struct row_step *self, struct phase_evidenc
     return lacks_store ? GAP_STORE : GAP_SERVICE;
 }
 
+/* Returns what completes "waiting for ...". */
+static const char *awaited(const struct row_step *self, const struct phase_evidence *phase,
+                           const struct phase_goal *goal) {
+    if (goal->needs_health && self->row->compared_us != TIME_NEVER)
+        return "the members' data to match";
+    if (self->row->unhealthy_us == self->now_us)
+        return "all nodes to be healthy";
+    if (goal->lacks_takeover)
+        return "another leader";
+    if (phase->served.first_us == TIME_NEVER)
+        return "service to resume";
+    return phase->has_served ? "late effects" : "steady service";
+}
+
 /* Waits until the goal is met or the deadline has passed, and then ends the phase. */
 static bool await(const struct row_step *self, struct phase_evidence *phase,
                   struct phase_goal goal) {
@@ -276,8 +291,9 @@ static bool await(const struct row_step *self, struct phase_evidence *phase,
     const bool is_served = streak_reaches(streak, self->state, end_us, self->now_us);
     phase->has_served |= streak_reaches(streak, self->state, window_end_us, self->now_us);
 
-    const bool is_met =
-        is_served && !goal.lacks_takeover && (!goal.needs_health || members_match(self, phase));
+    const bool is_nearly_served = self->now_us >= end_us - COMPARISON_LEAD_US;
+    const bool is_healthy = !goal.needs_health || (is_nearly_served && members_match(self, phase));
+    const bool is_met = is_served && is_healthy && !goal.lacks_takeover;
     if (self->out->kind == SURVEY_COMPARE)
         return false;
 
@@ -290,7 +306,7 @@ static bool await(const struct row_step *self, struct phase_evidence *phase,
     if (streak->first_us <= last_us)
         last_us = time_max(last_us, end_us + streak->max_gap_us + COMPARISON_US);
     if (!is_met && self->now_us < last_us)
-        return wait_for(self, goal.what, last_us);
+        return wait_for(self, awaited(self, phase, &goal), last_us);
 
     record_goal(self, phase, &goal);
     for (uint8_t node = 0; node < self->state->elect.nodes; node++)
@@ -320,8 +336,7 @@ static bool check_baseline(const struct row_step *self) {
                          self->monitor->is_in_doubt ? PHASE_INCONCLUSIVE : PHASE_FAILED);
     }
 
-    return await(self, phase,
-                 (struct phase_goal){ "the baseline", until_us, .needs_health = true });
+    return await(self, phase, (struct phase_goal){ until_us, .needs_health = true });
 }
 
 /* ---- fault ---- */
@@ -456,9 +471,9 @@ static bool check_failover(const struct row_step *self) {
 
     const bool has_moved = self->fault->scope == FOR_REPLICAS ? row->service.has_store_moved
                                                               : phase->successor != NODE_NONE;
-    return await(self, phase,
-                 (struct phase_goal){ "the failover", until_us,
-                                      .lacks_takeover = self->fault->moves_leader && !has_moved });
+    return await(
+        self, phase,
+        (struct phase_goal){ until_us, .lacks_takeover = self->fault->moves_leader && !has_moved });
 }
 
 /* Has the failover phase ended in an outage?  A service may work on without its store. */
@@ -552,8 +567,7 @@ static bool check_recovery(const struct row_step *self) {
     observe_service(self, phase);
     const int64_t back_us = store_back_us(self, phase);
     if (await(self, phase,
-              (struct phase_goal){ "the recovery", back_us + recovery_minimum_us(self),
-                                   .needs_health = true }))
+              (struct phase_goal){ back_us + recovery_minimum_us(self), .needs_health = true }))
         return true;
 
     /* Without writes to read back, waiting for the deadline cannot change a failed row. */
@@ -634,7 +648,7 @@ static bool check_last_step(const struct row_step *self) {
         return true;
 
     observe_service(self, phase);
-    if (!await(self, phase, (struct phase_goal){ .what = "the takeover in the last step" }))
+    if (!await(self, phase, (struct phase_goal){ 0 }))
         return false;
 
     if (phase->result == PHASE_PASSED && was_fault_too_short(self)) {

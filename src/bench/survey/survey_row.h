@@ -88,6 +88,7 @@ struct survey_row {
     struct survey_link link; /* for COURSE_EACH_LINK; the caller sets it before the fault */
 
     struct phase_evidence phase[SURVEY_PHASES];
+    enum survey_phase current; /* the one that began last */
     struct impacts impacts;
     struct node_set targets;     /* of the fault */
     int64_t fault_us, repair_us; /* when they began, or TIME_NEVER */

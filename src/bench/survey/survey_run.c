@@ -133,6 +133,9 @@ static int64_t steer(void *context, struct run *run) {
     else if (is_idle && !self->has_ended)
         advance(self, run);
 
+    if (self->job->spec.on_phase != NULL)
+        self->job->spec.on_phase(self->has_ended ? "final check"
+                                                 : survey_phase_names[self->row->current]);
     return session->now_us + STEADY_POLL_US;
 }
 

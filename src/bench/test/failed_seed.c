@@ -183,7 +183,7 @@ static void tell_rerun(const struct failed_seed *self, const struct rerun *rerun
 
 static void tell_shrunk(const struct failed_seed *self, const struct rerun *whole) {
     if (!self->request->limits.hides_progress)
-        waiting_headline("a run has failed", TIME_NEVER, "shrinking it");
+        waiting_headline("a run has failed; shrinking it", TIME_NEVER, "");
 
     struct rerun small = shrink_soundly(self);
     waiting_end_headline();

@@ -96,9 +96,10 @@ static bool must_stop(void) {
 }
 
 static void show_progress(const struct search_stats *stats) {
-    waiting_headline(text_temp("%s states, all paths of %" PRIu32 " steps",
-                               short_count(stats->states).data, stats->depth),
-                     TIME_NEVER, stats->judged > 0 ? "checking recovery" : "");
+    waiting_headline(text_temp("%s states, all paths of %" PRIu32 " steps%s",
+                               short_count(stats->states).data, stats->depth,
+                               stats->judged > 0 ? "; checking recovery" : ""),
+                     TIME_NEVER, "");
 }
 
 static void prepare_check(const struct model_search *self, struct campaign_run *run) {

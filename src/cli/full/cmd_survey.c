@@ -35,7 +35,8 @@ static const struct option_row survey_options[] = {
     KEEP_RUNS_OPTION,
     FORCE_OPTION,
     { "quiet", "", "show no progress", .letter = 'q' },
-    { "verbose", "", "also print the evidence of each phase", .letter = 'v', .needs = NEEDS(TEXT) },
+    { "verbose", "", "also print the details of every row, with the evidence of each phase",
+      .letter = 'v', .needs = NEEDS(TEXT) },
     { 0 },
 };
 
@@ -62,8 +63,7 @@ static int choose_faults(const struct options *options, struct survey_request *r
         const char *name = survey_fault_name(i);
         const struct fault_form *fault = survey_fault_find(name, header);
         if (fault != NULL)
-            is_chosen[survey_fault_index(fault)] =
-                (names >> i & 1) != 0 || survey_fault_is_baseline(fault);
+            is_chosen[survey_fault_index(fault)] = (names >> i & 1) != 0;
         else if ((names >> i & 1) != 0 && request->needs_all)
             return setup_refuse("--only: `%s` %s", name, survey_fault_why_not(name, header));
     }

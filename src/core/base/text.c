@@ -59,6 +59,11 @@ void text_add_char(struct text *self, char c) {
     self->cut = true;
 }
 
+void text_add_blanks(struct text *self, int count) {
+    for (int i = 0; i < count; i++)
+        text_add_char(self, ' ');
+}
+
 void text_add_code(struct text *self, uint32_t code) {
     static const unsigned char lead[] = { 0x00, 0xc0, 0xe0, 0xf0 };
     const int more = (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);

@@ -20,10 +20,12 @@
 #define NOTICE_US (10 * US_PER_S)    /* a shorter wait is not worth a word */
 #define REDRAW_US (200 * US_PER_MS)  /* between two lines on a terminal, */
 #define LOG_EVERY_US (60 * US_PER_S) /* and elsewhere */
-#define ERASE_LINE "\r\033[K"
+#define ERASE_RIGHT "\033[K"
+#define ERASE_BELOW "\033[J" /* and to the right */
+#define CURSOR_UP "\033[A"
 
 enum { WAITS_MAX = 16 }; /* further ones are not told, but one of these is */
-enum { LINE_BYTES = 2 * WAITING_BYTES + 100, USUAL_COLUMNS = 80 };
+enum { LINE_BYTES = 2 * WAITING_BYTES + 100, USUAL_COLUMNS = 80, USUAL_ROWS = 24 };
 
 struct wait_entry {
     uint64_t number; /* in the order of their beginning; 0: the slot is free */
@@ -31,13 +33,13 @@ struct wait_entry {
     char what[WAITING_BYTES];
 };
 
-static atomic_bool is_drawn;   /* the terminal's last line is ours, and has no end */
+static atomic_bool is_drawn;   /* the terminal is ours from the cursor's line on */
 static atomic_bool must_yield; /* other output has begun since the line was last due */
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards all that follows */
 static struct wait_entry entries[WAITS_MAX];
 static uint64_t begun;
-static char headline[WAITING_BYTES];
+static char headline[WAITING_BYTES], task_lines[WAITING_TASKS_BYTES];
 static bool is_on, is_terminal, has_thread, has_warned;
 static pthread_t thread;
 static int wake[2]; /* the thread's pipe */
@@ -58,7 +60,7 @@ static void put(const char *string) {
 
 static void erase_line(void) {
     if (is_drawn)
-        put(ERASE_LINE);
+        put("\r" ERASE_BELOW);
     is_drawn = false;
 }
 
@@ -74,24 +76,60 @@ void waiting_describe(const char *what, int64_t waited_us, int64_t limit_us, str
     text_addf(out, " for %s", what);
 }
 
-static int terminal_columns(void) {
-#ifdef TIOCGWINSZ
+static struct winsize terminal_size(void) {
     struct winsize size;
-    if (ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0)
-        return size.ws_col;
-#endif
-    return USUAL_COLUMNS;
+    if (ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 && size.ws_row > 0)
+        return size;
+    return (struct winsize){ .ws_row = USUAL_ROWS, .ws_col = USUAL_COLUMNS };
 }
 
-/* A line that wraps could not be erased, so it is cut. */
+/* Appends a row for each task, and returns the number of rows.  They take at most half of the
+ * screen, so that the results above stay visible. */
+static int add_task_rows(struct winsize size, struct text *out) {
+    int rows = 0, hidden = 0;
+    for (const char *at = task_lines, *end = at + strlen(at); at < end;) {
+        size_t bytes;
+        const char *task = text_next_line(&at, end, &bytes);
+        if (rows + 2 >= size.ws_row / 2 && (hidden > 0 || at < end)) {
+            hidden++;
+            if (at < end)
+                continue;
+        }
+
+        const char *row =
+            hidden > 0 ? text_temp("  and %d more", hidden) : text_temp("  %.*s", (int)bytes, task);
+        text_add(out, ERASE_RIGHT "\r\n");
+        text_add_n(out, row, text_fit(row, size.ws_col - 1));
+        rows++;
+    }
+
+    return rows;
+}
+
+/* Lines are cut so that none wraps.  The cursor returns to the first, from where all can be erased
+ * even after a resize. */
 static void draw(const char *words) {
-    struct text line = text_local(LINE_BYTES + 20);
-    text_add(&line, "\r");
-    text_add_n(&line, words, text_fit(words, terminal_columns() - 1));
-    text_add(&line, "\033[K");
+    const struct winsize size = terminal_size();
+    struct text screen = text_local(LINE_BYTES + 2 * WAITING_TASKS_BYTES);
+    text_add(&screen, "\r");
+    text_add_n(&screen, words, text_fit(words, size.ws_col - 1));
+
+    const int rows = add_task_rows(size, &screen);
+    text_add(&screen, ERASE_BELOW);
+    for (int i = 0; i < rows; i++)
+        text_add(&screen, "\r" CURSOR_UP);
 
     is_drawn = true;
-    put(line.data);
+    put(screen.data);
+}
+
+/* Appends the first task to a line of a log, without the blanks that align it. */
+static void add_first_task(struct text *out) {
+    text_add(out, task_lines[0] != '\0' ? "; " : "");
+    for (const char *at = task_lines; *at != '\0' && *at != '\n'; at++) {
+        if (at[0] != ' ' || at[1] != ' ')
+            text_add_char(out, *at);
+    }
 }
 
 static void put_message(const char *beginning, const char *words) {
@@ -121,6 +159,8 @@ static void look(void) {
     struct text line = text_local(LINE_BYTES);
     const struct wait_entry *wait = newest(now_us - notice_us);
     text_add(&line, headline);
+    if (!is_terminal)
+        add_first_task(&line);
     if (wait != NULL) {
         text_add(&line, line.length > 0 ? "; " : "");
         waiting_describe(wait->what, now_us - wait->since_us, wait->limit_us, &line);
@@ -135,14 +175,13 @@ static void look(void) {
         draw(line.data);
 }
 
-void waiting_headline(const char *words, int64_t left_us, const char *detail) {
+void waiting_headline(const char *words, int64_t left_us, const char *tasks) {
     pthread_mutex_lock(&lock);
     struct text text = text_in(headline, sizeof headline);
     text_addf(&text, "%s", words);
     if (left_us != TIME_NEVER && left_us >= US_PER_S)
         text_addf(&text, ", about %s left", words_duration(left_us).data);
-    if (detail[0] != '\0')
-        text_addf(&text, "; %s", detail);
+    text_copy(task_lines, sizeof task_lines, tasks);
 
     look();
     pthread_mutex_unlock(&lock);
@@ -150,7 +189,7 @@ void waiting_headline(const char *words, int64_t left_us, const char *detail) {
 
 void waiting_end_headline(void) {
     pthread_mutex_lock(&lock);
-    headline[0] = '\0';
+    headline[0] = task_lines[0] = '\0';
     erase_line();
     pthread_mutex_unlock(&lock);
 }

@@ -10,7 +10,6 @@
 #include <unistd.h>
 
 #include "core/base/error.h"
-#include "systems/node/cpu_share.h"
 
 bool inside_next_line(struct process *io, struct text *out) {
     const char *line;
@@ -40,13 +39,6 @@ void inside_report_impact(enum impact impact, uint64_t count) {
 void inside_fail(const char *what, const char *why) {
     inside_put_line(STDERR_FILENO, what, why);
     _exit(EXIT_ENVIRONMENT);
-}
-
-void inside_detach(void) {
-    if (getenv(CPU_SHARE_VARIABLE) != NULL)
-        (void)setpgid(0, 0);
-    else
-        (void)setsid();
 }
 
 void inside_run_shell(const char *command, const char *verb, int input, int output, int errors) {

@@ -26,10 +26,6 @@ void inside_report_impact(enum impact impact, uint64_t count);
 /* Writes such a line to the log, and exits. */
 _Noreturn void inside_fail(const char *what, const char *why);
 
-/* Makes this process, which is about to run a command, the leader of a process group that has no
- * terminal. */
-void inside_detach(void);
-
 /* Replaces this process by a shell that runs the command with `verb`, which may be NULL, as its
  * "$1".  The descriptors become its stdin, stdout and stderr; an `input` of -1 is empty. */
 _Noreturn void inside_run_shell(const char *command, const char *verb, int input, int output,

@@ -170,7 +170,7 @@ static void start_job(struct member_process *self, enum member_job which) {
         inside_fail("cannot start a process: ", strerror(errno));
 
     if (pid == 0) {
-        inside_detach();
+        (void)setsid();
         if (self->unlocks_folder[which])
             mounts_unlock_current_folder_privately();
 

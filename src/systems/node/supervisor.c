@@ -93,7 +93,7 @@ static struct child spawn(const char *command, const char *verb, const char *tar
         return (struct child){ .group = pid, .runs = true };
 
     sigset_t none;
-    inside_detach();
+    (void)setsid();
     (void)sigemptyset(&none);
     (void)sigprocmask(SIG_SETMASK, &none, NULL);
     if (target != NULL)

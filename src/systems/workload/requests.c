@@ -26,7 +26,7 @@ static void start(struct requests *self, struct running_request *request, int64_
     int output = memfd_create("request", MFD_CLOEXEC);
     const pid_t pid = output >= 0 ? fork() : -1;
     if (pid == 0) {
-        inside_detach();
+        (void)setsid();
         inside_run_shell(self->command, NULL, -1, output, output);
     }
 

@@ -73,7 +73,7 @@ def numbers_in_words(text):
 
 
 def numbers_in_table(text, run):
-    rows = [re.split(r'  +', line.strip()) for line in text.splitlines()]
+    rows = [re.split(r'(?: \(\d+ s\))?  +', line.strip()) for line in text.splitlines()]
     heads, cells = (next((row for row in rows if row[0] == first), []) for first in ('fault', run))
     cells = [cell.lstrip('>') if head == 'downtime' else cell for head, cell in zip(heads, cells)]  # a lower bound
     return {key: cell.rstrip('+') if cell[0].isdigit() else '0' for key, name in NUMBERS.items()

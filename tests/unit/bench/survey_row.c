@@ -89,7 +89,7 @@ static struct event own_event_of(enum system_event_kind kind, uint8_t node) {
 
 /* Returns the time by which facts go.  The row without a fault counts from its start. */
 static int64_t fact_time_us(void) {
-    if (survey_fault_is_baseline(row.plan.fault))
+    if (row.plan.fault->survey->course == COURSE_NO_FAULT)
         return time_max(now_us - READY_US, 0);
     return row.fault_us != TIME_NEVER ? now_us - row.fault_us : -TICK_US;
 }
@@ -596,7 +596,7 @@ TEST(the_evidence_is_in_the_details_and_in_json) {
     EXPECT_TEXT(
         entry->details,
         "The leader loses power.\n"
-        "baseline passed: served for 3.1 s in a row; A, B and C healthy, with the leader's data\n"
+        "baseline passed: served for 3.0 s in a row; A, B and C healthy, with the leader's data\n"
         "fault passed: 1 node stopped\n"
         "failover passed: served for 3.0 s in a row; B led\n"
         "recovery passed: served [...]");
@@ -637,7 +637,7 @@ TEST(load_extends_a_deadline_by_the_measured_wait) {
     STORY(
         says,
         "db kill: busy 0.5, B leads 85, K writes 85 => PASS\n"
-        "db kill: busy 0.5, B leads 95, K writes 95 => FAIL: no node took over within 91.4 s[...]\n"
+        "db kill: busy 0.5, B leads 95, K writes 95 => FAIL: no node took over within 91.5 s[...]\n"
         "db kill: busy 0.9, B leads 190, K writes 190 => OPEN: [...] waiting for a core [...] "
         "--set patience=DUR\n");
 }
@@ -683,7 +683,7 @@ TEST(a_fault_that_touched_nothing_is_skipped_unless_the_service_fails) {
     STORY(says, "reset: void, A works 0, B works 5 => FAIL: [...]\n"
                 "reset: void, A works 0, B succeeds 5 => SKIP\n");
     EXPECT_TEXT(told(RESULTS_TEXT, FOR_TERMINAL),
-                "[...]- reset: 0 connections reset, so the fault touched nothing.\n[...]OPEN  "
+                "[...]  SKIP: The fault touched nothing.\n[...]OPEN  "
                 "survey: nothing was tested\n");
 }
 
@@ -949,8 +949,8 @@ static const char *told_rows(enum results_format format) {
 TEST(the_text_has_each_piece_of_advice_once) {
     EXPECT_TEXT(told_rows(RESULTS_TEXT),
                 "It, 3 nodes\n"
-                "  fault      failover  downtime  split brain  last step  verdict\n"
-                "  kill          5.0 s     5.0 s            0      5.0 s  PASS\n[...]"
+                "  fault      failover  downtime  split brain  verdict\n"
+                "  kill          5.0 s     5.0 s            0  PASS\n[...]"
                 "- reset: A went on working for 3.0 s after B had begun to work.\n"
                 "- partition: A never noticed that it had lost the lock, or ignored it.\n"
                 "- A lease of 10s was assumed. Give yours with --lease.\n"

@@ -4,7 +4,7 @@
 #include "core/scenario/faults.h"
 #include "systems/subject/trace/impact.h"
 
-#define SURVEY_NO_FAULT "no-fault" /* the first row of each survey of a service */
+#define SURVEY_NO_FAULT "no-fault" /* the first row of a full survey of a service */
 
 /* To whom a fault applies. */
 enum survey_scope {
@@ -22,12 +22,21 @@ enum survey_course {
     COURSE_ROLLING,   /* likewise for each node in turn, with a recovery after each */
 };
 
+/* Rows with a higher value start first. */
+enum survey_priority {
+    PRIORITY_NORMAL,
+    PRIORITY_LONG, /* a long row, which would otherwise run alone at the end */
+    PRIORITY_COMMON,
+    PRIORITY_QUICK, /* a common fault that waits for no timeout, and so gives the first result */
+};
+
 /* How the survey plays a fault. */
 struct fault_survey {
     const char *legend; /* a whole sentence */
     enum impact proof;  /* without any of this, the fault has touched nothing */
     enum survey_scope scope;
     enum survey_course course;
+    enum survey_priority priority;
     const char *target; /* NULL: the leader */
     const char *step;   /* of a clock */
     bool is_total;      /* nothing can ride it out, so its row has no failover phase */

@@ -105,6 +105,10 @@ void streak_update(struct streak *self, const struct state *state, int64_t now_u
                                                 : latest_inside_client(state);
         if (client.last_asked_us >= self->from_us)
             extend_streak(self, client.last_us, MAX_GAP_US + client.last_us - client.last_asked_us);
+
+        /* The earlier writes of a batch count, too. */
+        if (self->first_us == client.last_us)
+            self->first_us = time_max(client.unbroken_us, self->from_us);
     } else if (!set_is_empty(set_and(state_leaders(state, now_us), steady_reachable(state)))) {
         extend_streak(self, now_us, WRITES_GAP_US);
     }
