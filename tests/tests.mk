@@ -112,7 +112,7 @@ outages: all ## holds `explain` against random faults on real systems; ARGS='--s
 	@RINGLEADER='$(PROGRAM)' tests/oracles/logs/truth.py --record build/outages $(ARGS)
 claims: all ## no false sentence in thousands of random runs; ARGS='--only story built-in:7'
 	@RINGLEADER='$(PROGRAM)' tests/oracles/claims/check.py --scale 200 --jobs "$$(getconf _NPROCESSORS_ONLN)" $(ARGS)
-bench: $(call programs,$(call found,tools/bench/*.c)) ## measure speed, and how soon `test` finds mistakes; ARGS='dashboard model logs bugs'
+bench: $(call programs,$(call found,tools/bench/*.c)) ## measure speed, and how soon `test` finds mistakes; ARGS='dashboard model logs bugs baseline'
 pictures: ## those of README.md
 mutate: ## does any test notice a changed rule; ARGS=quick for a sample
 systems: ## every real system and store that is installed is tried once; ARGS='NAME...'

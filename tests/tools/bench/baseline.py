@@ -1,0 +1,103 @@
+#!/usr/bin/env python3
+"""How soon results come, beside a build of an earlier commit. It needs a quiet machine.
+
+Both builds run the same commands in turn, with the default timeouts of the system under test.
+
+The environment can narrow it down: PARTS='events etcd lock redis'
+"""
+import os
+import re
+import subprocess
+import tempfile
+import time
+from pathlib import Path
+
+CURRENT = Path(os.environ.get("RINGLEADER", "build/ringleader")).resolve()
+BASELINE = "d1442c7e"
+WORKER = Path("assets/services/worker.py").resolve()
+ROW = re.compile(r"  (\S+) .*  (PASS|FAIL|SKIP|OPEN)$")
+
+
+def build_baseline():
+    """Returns the program of that commit, built with its default flags."""
+    folder = Path(f"build/baseline-{BASELINE}").resolve()
+    if not (folder / "Makefile").exists():
+        archive = subprocess.check_output(["git", "archive", BASELINE])
+        folder.mkdir(parents=True, exist_ok=True)
+        subprocess.run(["tar", "-x"], input=archive, cwd=folder, check=True)
+
+    environment = {name: os.environ[name] for name in ("PATH", "HOME", "CC") if name in os.environ}
+    subprocess.check_output(["make", f"-j{os.cpu_count()}"], cwd=folder, env=environment)
+    return folder / "build/ringleader"
+
+
+class Survey:
+    """Runs a survey into a pipe, and has the times of its first row and of its end."""
+
+    def __init__(self, program, *words):
+        began_s = time.monotonic()
+        with tempfile.TemporaryDirectory() as folder:
+            command = [program, "survey", "-q", *words]
+            with subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, text=True) as process:
+                rows = filter(None, map(ROW.match, process.stdout))
+                self.rows = {row[1]: time.monotonic() - began_s for row in rows}
+            self.total_s = time.monotonic() - began_s
+
+        if process.returncode not in (0, 1, 3) or not self.rows:
+            raise SystemExit(f"{program} survey {' '.join(words)}: exit {process.returncode}")
+        self.first_s = min(self.rows.values())
+
+
+def report_time(what, old_s, new_s):
+    print(f"{what} | {old_s / new_s:.2f} times sooner | {new_s:.1f} s, and {old_s:.1f} s at {BASELINE}", flush=True)
+
+
+def redis(baseline):
+    old, new = Survey(baseline, "redis"), Survey(CURRENT, "redis")
+    if missing := old.rows.keys() - new.rows.keys():
+        raise SystemExit(f"survey redis lacks the rows {' '.join(sorted(missing))}")
+
+    report_time("`survey redis`, first row", old.first_s, new.first_s)
+    report_time(f"`survey redis`, all {len(new.rows)} rows ({len(old.rows)} before)", old.total_s, new.total_s)
+
+
+def etcd(baseline):
+    old, new = (Survey(program, "etcd", "--only", "kill") for program in (baseline, CURRENT))
+    report_time("`survey etcd --only kill`", old.total_s, new.total_s)
+
+
+def lock(baseline):
+    """The baseline has no --lease, and measures the lease instead."""
+    words = ["--store", "redis", "--only", "partition,pause", "--works", "processing batch"]
+    words += ["--", "/usr/bin/python3", str(WORKER)]
+    old, new = Survey(baseline, *words), Survey(CURRENT, "--lease", "5s", *words)
+    report_time("the README's lock command", old.total_s, new.total_s)
+
+
+def instructions_per_event(program, arguments):
+    """Each event is one call of state_event(). The instructions are those of the whole command."""
+    with tempfile.TemporaryDirectory() as folder:
+        callgrind = ["valgrind", "-q", "--tool=callgrind", "--compress-strings=no", "--callgrind-out-file=out"]
+        subprocess.check_output([*callgrind, program, *arguments.split()], cwd=folder)
+        profile = Path(folder, "out").read_text()
+
+    calls = re.findall(r"^cfn=state_event(?:'\d+)?\ncalls=(\d+)", profile, re.MULTILINE)
+    return int(re.search(r"^totals: (\d+)", profile, re.MULTILINE)[1]) / sum(map(int, calls))
+
+
+def events(baseline):
+    arguments = "test --only random --seeds 1..40 --jobs 1"
+    old, new = (instructions_per_event(program, arguments) for program in (baseline, CURRENT))
+    print(f"`{arguments}` | {old / new:.2f} times fewer instructions per event"
+          f" | {new:,.0f}, and {old:,.0f} at {BASELINE}", flush=True)
+
+
+def main():
+    parts = {part.__name__: part for part in (events, etcd, lock, redis)}
+    baseline = build_baseline()
+    for name, part in parts.items():
+        if name in os.environ.get("PARTS", name).split():
+            part(baseline)
+
+
+main()
