@@ -50,10 +50,12 @@ static void plan_run(struct survey *self, const struct fault_form *fault,
     /* Only the rows that move a clock pay for tracing. */
     system_setup(&run->spec.header)->movable_clocks =
         fault->survey->proof == IMPACT_CLOCKS_MOVED || request->has_movable_clocks;
-    system_setup(&run->spec.header)->moves_first_leader |=
-        run->place.part > 0 && (int)run->place.part == self->board->link_count;
 
     run->priority = (int)fault->survey->priority;
+    if (run->place.part > 0 && (int)run->place.part == self->board->link_count) {
+        system_setup(&run->spec.header)->moves_first_leader = true;
+        run->priority = PRIORITY_LONG;
+    }
 }
 
 /* Can the system have the fault, on this machine?  If not, *info says why. */
