@@ -16,8 +16,9 @@
 enum { PROGRAM_COMMAND_BYTES = 2048 }; /* for a shell */
 
 struct launcher {
-    char folder[200]; /* "": not open */
-    int guard_in;     /* our end of the guard's pipe */
+    char folder[200];        /* "": not open */
+    char parent_folder[200]; /* the one that launcher_disown() gave up, or "" */
+    int guard_in;            /* our end of the guard's pipe */
     pid_t guard;
     /* when the guard started, in ticks since boot; 0 unless we are a subreaper */
     unsigned long begun_ticks;

@@ -22,6 +22,7 @@ _Noreturn void member_main(void);
 /* What member_exec() writes, in one piece, to the pipe whose path is in this variable of a member.
  */
 #define MEMBER_EXEC_PIPE_VARIABLE "RINGLEADER_EXEC_PIPE"
+#define MEMBER_PARENT_VARIABLE "RINGLEADER_PARENT_DIR" /* launcher.parent_folder */
 struct member_exec_notice {
     uint8_t node;
     char command_line[EVENT_TEXT_BYTES];

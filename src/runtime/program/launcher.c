@@ -137,5 +137,6 @@ bool launcher_close(struct launcher *self) {
 void launcher_disown(struct launcher *self) {
     if (self->folder[0] != '\0')
         sys_close(&self->guard_in);
+    memcpy(self->parent_folder, self->folder, sizeof self->folder);
     self->folder[0] = '\0';
 }

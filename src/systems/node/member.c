@@ -726,7 +726,8 @@ static _Noreturn void serve(struct member_process *self) {
 static void mount_files(struct member_process *self, const char *folder, FILE *sockets) {
     const char *logs = getenv("RINGLEADER_LOGS"), *config_files = getenv("CONFIG_FILES");
     const struct mounts_plan plan = { folder, logs != NULL ? logs : "",
-                                      config_files != NULL && config_files[0] != '\0', sockets };
+                                      config_files != NULL && config_files[0] != '\0', sockets,
+                                      .parent_folder = take_variable(MEMBER_PARENT_VARIABLE) };
     struct err_info info;
     if (!mounts_make(&plan, &info))
         inside_fail("", info.text);

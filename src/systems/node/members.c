@@ -115,6 +115,7 @@ enum err members_start(struct members *self, uint8_t id, int *packets, struct er
     else
         environment_of_member(&self->host->header, &self->config, id, self->shared, &variables);
     environment_add(&variables, "RINGLEADER_DIR", self->host->launcher->folder);
+    environment_add(&variables, MEMBER_PARENT_VARIABLE, self->host->launcher->parent_folder);
     environment_add(&variables, MEMBER_EXEC_PIPE_VARIABLE,
                     text_temp("/proc/%ld/fd/%d", (long)getpid(), self->exec_pipe[1]));
 

@@ -178,7 +178,9 @@ static void restore_needed(DIR *machine, const char *folder) {
 
 static bool cover_folder(int which, const struct mounts_plan *plan) {
     const char *folder = covered_folders[which];
-    const char *const kept[] = { current.path, plan->run_folder, plan->log_folder };
+    /* The log folder can lie in the parent's, which therefore comes first. */
+    const char *const kept[] = { current.path, plan->parent_folder, plan->run_folder,
+                                 plan->log_folder };
 
     /* A link is left alone: /var/tmp may lead to /tmp, which must not be covered twice. */
     struct stat status;

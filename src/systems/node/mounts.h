@@ -9,10 +9,11 @@
 #include "core/base/error.h"
 
 struct mounts_plan {
-    const char *run_folder; /* stays writable */
-    const char *log_folder; /* likewise; may be "" */
-    bool has_config;        /* the run has a file of --config */
-    FILE *sockets;          /* from mounts_list_sockets() */
+    const char *run_folder;    /* stays writable */
+    const char *log_folder;    /* likewise; may be "" */
+    bool has_config;           /* the run has a file of --config */
+    FILE *sockets;             /* from mounts_list_sockets() */
+    const char *parent_folder; /* stays readable, for the Python package; may be "" */
 };
 
 /* Opens the list of the machine's Unix sockets, before sandbox_open().  NULL: there is none. */

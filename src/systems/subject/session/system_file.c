@@ -32,7 +32,7 @@
 #include "systems/system.h"
 
 #define ANSWER_NS (60 * NS_PER_S) /* the timeout of a verb that runs outside the sandboxes */
-#define PYTHON_FOLDER "python"    /* in that of programs_launcher */
+#define PYTHON_FOLDER "python"    /* in package_folder() */
 enum { SCRIPT_HEAD_BYTES = 2048, IMPORTS_BYTES = 16384, ANSWER_BYTES_MAX = 4 << 20 };
 
 /* ---- the file --------------------------------------------------------------------------- */
@@ -177,7 +177,17 @@ void system_file_add_path(const struct system_file *file, struct text *out) {
 
 /* ---- calling it ------------------------------------------------------------------------- */
 
+/* A worker uses the package that its parent has unpacked and compiled, and so also the parent's
+ * cached answers. */
+static const char *package_folder(void) {
+    const struct launcher *launcher = &programs_launcher;
+    return launcher->parent_folder[0] != '\0' ? launcher->parent_folder : launcher->folder;
+}
+
 static enum err unpack_package(struct err_info *info) {
+    if (package_folder() != programs_launcher.folder)
+        return ERR_NONE;
+
     enum err err = ERR_NONE;
     for (const struct builtin *row = python_files; err == ERR_NONE && row->name != NULL; row++) {
         struct text path = text_local(PATH_MAX);
@@ -200,7 +210,7 @@ static void add_program(const struct system_file *file, struct text *out) {
 
     text_add_argument(out, has_interpreter ? interpreter.data : "python3");
     text_add_char(out, ' ');
-    text_add_argument(out, file->builtin != NULL ? programs_launcher.folder : file->path);
+    text_add_argument(out, file->builtin != NULL ? package_folder() : file->path);
     if (file->builtin != NULL)
         text_addf(out, "/" PYTHON_FOLDER "/run.py %s", file->builtin->name);
 }
@@ -211,7 +221,7 @@ enum err system_file_call(const struct system_file *file, const char *verb,
     const enum err err = file->is_class ? unpack_package(info) : ERR_NONE;
     if (file->is_class) {
         text_add(&text, "PYTHONPATH=");
-        text_add_argument(&text, programs_launcher.folder);
+        text_add_argument(&text, package_folder());
         text_add(&text, "/" PYTHON_FOLDER "${PYTHONPATH:+:$PYTHONPATH} ");
     }
 
