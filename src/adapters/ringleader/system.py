@@ -50,7 +50,7 @@ class Role:
 class Cost:
     """What one node uses, with its clients. It decides how many clusters run at once."""
 
-    millicores: int  # under our clients' load, with the start spread over 90 s
+    millicores: int  # on average over a row of `survey`, including the start
     memory_mib: int
     disk_mib: int
 

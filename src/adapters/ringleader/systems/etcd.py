@@ -162,7 +162,7 @@ class Etcd(System):
     driver = etcd3
     has_lookup = True
     procedures = {"wipe": "rejoin"}
-    cost = Cost(millicores=110, memory_mib=90, disk_mib=130)
+    cost = Cost(millicores=140, memory_mib=90, disk_mib=130)
     remedies = Remedies(
         downtime="for quicker elections, see `--election-timeout`; "
         "for fewer, see `--pre-vote` [pre-vote!=true]",

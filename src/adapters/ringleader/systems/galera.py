@@ -134,7 +134,7 @@ class Galera(MysqlCluster):
     has_many_leaders = True
     ports = {PORT: "mysql", 4567: "galera", 4568: "galera-ist", 4444: "galera-sst"}
     procedures = {"full-disk": "rejoin"}
-    cost = Cost(millicores=85, memory_mib=170, disk_mib=60)
+    cost = Cost(millicores=115, memory_mib=170, disk_mib=60)
     remedies = Remedies(
         downtime="to drop a silent member sooner, see `evs.suspect_timeout`",
         app_waits="Set timeouts for connecting and for reading, and try another member after a "

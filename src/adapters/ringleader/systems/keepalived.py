@@ -120,7 +120,7 @@ class Keepalived(MovingAddress):
     config_names = ("keepalived.conf",)
     quorum_kind = "none"
     manager_pattern = "--dont-fork"
-    cost = Cost(millicores=25, memory_mib=60, disk_mib=1)
+    cost = Cost(millicores=50, memory_mib=60, disk_mib=1)
     remedies = Remedies(
         downtime="for a quicker failover, see `advert_int`",
         app_waits=address.APP_WAITS,

@@ -156,7 +156,7 @@ class Nats(System):
     server_pattern = "nats-server --config"
     driver = "our own NATS client"
     has_lookup = True
-    cost = Cost(millicores=65, memory_mib=70, disk_mib=1)
+    cost = Cost(millicores=85, memory_mib=70, disk_mib=1)
     remedies = Remedies(
         lost_writes="see the stream's `num_replicas` [stream.num_replicas=1|2]; "
         "see the stream's `storage` [stream.storage!=file]",

@@ -182,7 +182,7 @@ class ZooKeeper(System):
     driver = Library("kazoo.version")
     client_timeout_s = 2
     has_lookup = True
-    cost = Cost(millicores=135, memory_mib=110, disk_mib=1)
+    cost = Cost(millicores=170, memory_mib=110, disk_mib=1)
     remedies = Remedies(
         downtime="for a quicker failover, see `tickTime` and `syncLimit`",
         app_waits="Give the client all servers, and a shorter session timeout.",
