@@ -13,7 +13,7 @@
 
 #define UNENDED_RANK (INT64_MAX / 2)
 
-enum { ROW_BYTES = 2000, GAP_COLS = 2, LOST_WRITES_COLS = sizeof "1,234 (56 s)" - 1 };
+enum { ROW_BYTES = 2000, GAP_COLS = 2 };
 
 /* ---- groups ---- */
 
@@ -224,9 +224,7 @@ static void add_aligned(const struct table_maker *self, const struct table_line 
         if (!has_column(self, column))
             continue;
 
-        end_col +=
-            GAP_COLS + (column == SUMMARY_LOST_WRITES ? LOST_WRITES_COLS
-                                                      : text_columns(heading_of(self, column)));
+        end_col += GAP_COLS + text_columns(heading_of(self, column));
         text_add_char(&text, ' ');
         text_add_blanks(&text, end_col - text_columns(text.data) - text_columns(cell));
         text_add(&text, cell);

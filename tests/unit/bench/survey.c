@@ -63,9 +63,9 @@ TEST(the_table_is_followed_by_the_worst_number_and_its_remedy) {
     add_entry("unplug");
     EXPECT_TEXT(told(RESULTS_TEXT, FOR_TERMINAL),
                 "It, 3 nodes\n"
-                "  fault      failover  downtime  split brain   lost writes  verdict\n"
-                "  partition     2.5 s     3.3 s       16.3 s     197 (9 s)  FAIL\n"
-                "  unplug        2.5 s     3.3 s       16.3 s     197 (9 s)  FAIL\n"
+                "  fault      failover  downtime  split brain  lost writes  verdict\n"
+                "  partition     2.5 s     3.3 s       16.3 s    197 (9 s)  FAIL\n"
+                "  unplug        2.5 s     3.3 s       16.3 s    197 (9 s)  FAIL\n"
                 "  (T): The length of the fault. A longer one can lose more: --set fault-time.\n"
                 "FAIL  survey: a partition of 9 s lost 197 acknowledged writes; see "
                 "`min-replicas-to-write`\n");
@@ -76,7 +76,7 @@ TEST(a_busy_machine_is_one_line_and_excuses_no_lost_write) {
     record(TIME_NEVER, BUSY);
     add_entry("unplug");
     const char *text = told(RESULTS_TEXT, FOR_TERMINAL);
-    EXPECT_TEXT(text, "[...]2.5 s*    3.3 s*      16.3 s*     197 (9 s)  FAIL\n[...]was busy[...]");
+    EXPECT_TEXT(text, "[...]2.5 s*    3.3 s*      16.3 s*    197 (9 s)  FAIL\n[...]was busy[...]");
     assert_null(strstr(strstr(text, "busy") + 1, "busy"));
 }
 
