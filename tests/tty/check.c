@@ -18,7 +18,7 @@ static int interrupt(void) {
 /* Of the lines that are written over. */
 static long widest_line(void) {
     long widest = 0;
-    for (const char *end = pty.output; (end = strstr(end + 1, "\033[K")) != NULL;) {
+    for (const char *end = pty.output; (end = strstr(end + 1, "\033[J")) != NULL;) {
         const char *begin = end;
         while (begin > pty.output && begin[-1] != '\r')
             begin--;
@@ -40,7 +40,7 @@ int main(void) {
         ok(pty_wait_for(&pty, 0, widths[i].says), "%d columns say `%s`", columns, widths[i].says);
         ok(interrupt() == 130 && pty_has(&pty, 0, "(interrupted); every path of up to "),
            "after ^C it says what is covered");
-        ok(widest_line() < columns && pty_has(&pty, 0, "\r\033[KOPEN"),
+        ok(widest_line() < columns && pty_has(&pty, 0, "\r\033[JOPEN"),
            "the line fits, and is taken away");
         pty_close(&pty);
     }
