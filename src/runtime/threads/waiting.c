@@ -76,21 +76,27 @@ void waiting_describe(const char *what, int64_t waited_us, int64_t limit_us, str
     text_addf(out, " for %s", what);
 }
 
-static struct winsize terminal_size(void) {
+struct terminal_extent {
+    int rows, columns;
+};
+
+static struct terminal_extent terminal_size(void) {
+#ifdef TIOCGWINSZ
     struct winsize size;
     if (ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 && size.ws_row > 0)
-        return size;
-    return (struct winsize){ .ws_row = USUAL_ROWS, .ws_col = USUAL_COLUMNS };
+        return (struct terminal_extent){ size.ws_row, size.ws_col };
+#endif
+    return (struct terminal_extent){ USUAL_ROWS, USUAL_COLUMNS };
 }
 
 /* Appends a row for each task, and returns the number of rows.  They take at most half of the
  * screen, so that the results above stay visible. */
-static int add_task_rows(struct winsize size, struct text *out) {
+static int add_task_rows(struct terminal_extent size, struct text *out) {
     int rows = 0, hidden = 0;
     for (const char *at = task_lines, *end = at + strlen(at); at < end;) {
         size_t bytes;
         const char *task = text_next_line(&at, end, &bytes);
-        if (rows + 2 >= size.ws_row / 2 && (hidden > 0 || at < end)) {
+        if (rows + 2 >= size.rows / 2 && (hidden > 0 || at < end)) {
             hidden++;
             if (at < end)
                 continue;
@@ -99,7 +105,7 @@ static int add_task_rows(struct winsize size, struct text *out) {
         const char *row =
             hidden > 0 ? text_temp("  and %d more", hidden) : text_temp("  %.*s", (int)bytes, task);
         text_add(out, ERASE_RIGHT "\r\n");
-        text_add_n(out, row, text_fit(row, size.ws_col - 1));
+        text_add_n(out, row, text_fit(row, size.columns - 1));
         rows++;
     }
 
@@ -109,10 +115,10 @@ static int add_task_rows(struct winsize size, struct text *out) {
 /* Lines are cut so that none wraps.  The cursor returns to the first, from where all can be erased
  * even after a resize. */
 static void draw(const char *words) {
-    const struct winsize size = terminal_size();
+    const struct terminal_extent size = terminal_size();
     struct text screen = text_local(LINE_BYTES + 2 * WAITING_TASKS_BYTES);
     text_add(&screen, "\r");
-    text_add_n(&screen, words, text_fit(words, size.ws_col - 1));
+    text_add_n(&screen, words, text_fit(words, size.columns - 1));
 
     const int rows = add_task_rows(size, &screen);
     text_add(&screen, ERASE_BELOW);
