@@ -51,6 +51,13 @@ def test_a_deadline_that_was_only_assumed_is_inconclusive(cli):
     assert cli(f"explain {row.trace}").returncode == row["exit"] == INCONCLUSIVE
 
 
+def test_the_fault_is_not_injected_on_the_tick_that_ends_the_baseline(cli):
+    phases = cli.survey("kill-all", f"-n 2 -- {NOTEBOOK}")["phases"]
+    period_us = SECOND_US // 10  # the clients write in the middle of each period
+
+    assert phases["fault"]["from_us"] // period_us > phases["baseline"]["until_us"] // period_us
+
+
 @pytest.mark.parametrize("limit, code", [("1s", FAIL), ("10m", PASS)])
 def test_max_downtime_limits_any_outage(cli, limit, code):
     assert cli(f"survey -n 2 --only kill-all --max-downtime {limit} -- {NOTEBOOK}").returncode == code

@@ -14,12 +14,14 @@
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/writes.h"
 
 struct survey_observer {
     struct campaign_run *job;
     struct survey_row *row;
     struct survey_board *board;
     bool has_ended;
+    int64_t resume_us; /* the row does not advance before this */
     struct scenario scenario;
 };
 
@@ -106,6 +108,11 @@ static void advance(struct survey_observer *self, struct run *run) {
     }
     case SURVEY_REPORT:
         report_phase(self->row, action.phase, run);
+
+        /* Evidence arrives on the clients' tick (see clients_next_tick_us()).  The fault comes
+         * between two ticks, or it would race with a write of every client. */
+        if (action.phase == PHASE_BASELINE)
+            self->resume_us = (session->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
         break;
     case SURVEY_END:
         end_row(self, run);
@@ -130,13 +137,13 @@ static int64_t steer(void *context, struct run *run) {
     else if (monitor->gave_up[0] != '\0' || monitor->verdict.commands_failed > 0 ||
              (self->has_ended && has_verdict))
         run_last_until(run, 0);
-    else if (is_idle && !self->has_ended)
+    else if (is_idle && !self->has_ended && session->now_us >= self->resume_us)
         advance(self, run);
 
     if (self->job->spec.on_phase != NULL)
         self->job->spec.on_phase(self->has_ended ? "final check"
                                                  : survey_phase_names[self->row->current]);
-    return session->now_us + STEADY_POLL_US;
+    return session->now_us < self->resume_us ? self->resume_us : session->now_us + STEADY_POLL_US;
 }
 
 static void on_event(void *context, struct run *run, const struct event *event) {
