@@ -126,7 +126,7 @@ class Redis(RedisServers):
             "tcp-check expect string role:master",
         ],
     )
-    cost = Cost(millicores=45, memory_mib=80, disk_mib=1)
+    cost = Cost(millicores=60, memory_mib=80, disk_mib=1)
     remedies = replace(
         RedisServers.remedies,
         downtime="for a quicker failover, see `down-after-milliseconds`",
