@@ -306,7 +306,9 @@ static void add_legend(const struct table_maker *self, struct document *document
         document_add(document, BLOCK_REMARK,
                      "(T): The length of the fault. A longer one can lose more: --set fault-time.");
     if (self->has_busy && !document->has_told_busy)
-        document_add(document, BLOCK_REMARK, SUMMARY_BUSY_MARK ": " SUMMARY_BUSY_MEANING);
+        document_add(document, BLOCK_REMARK,
+                     "%s: The machine was busy, which may have changed this time. Lower --jobs.",
+                     SUMMARY_BUSY_MARK);
     document->has_told_busy |= self->has_busy;
 }
 

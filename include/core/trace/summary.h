@@ -164,8 +164,6 @@ bool summary_downtime_is_provisional(const struct summary *self);
 /* ---- words ---- */
 
 #define SUMMARY_BUSY_MARK "*" /* after a time that a busy machine can have changed */
-#define SUMMARY_BUSY_MEANING                                                                       \
-    "The machine was busy, which can have changed this time. Measure again on a quiet one."
 
 /* Returns a time as the numbers show it: "2.5 s", "430 ms", "0.3 ms", "0 s". */
 struct short_text summary_time(int64_t us);

@@ -80,8 +80,7 @@ TEST(the_median_is_the_worse_of_the_middle_two_and_any_busy_run_marks_it) {
         "  pause            4.0 s  SKIP\n"
         "  The upper row has the medians.\n"
         "  >T: A lower bound: no failover had succeeded when the fault or the run ended.\n"
-        "  *: The machine was busy, which can have changed this time. Measure again on a\n"
-        "  quiet one.\n");
+        "  *: The machine was busy, which may have changed this time. Lower --jobs.\n");
     results_free(&results);
 }
 
