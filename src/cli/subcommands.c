@@ -51,7 +51,7 @@ const struct option_row *option_of_setting(enum setting setting) {
             (struct option_row){ row->word,     row->argument, row->help,
                                  TAKES_SETTING, row->letter,   .is_setting = !row->is_option,
                                  .min = setting };
-        options[setting].is_repeatable = setting == SETTING_BREAK || row->type == VALUE_PATHS;
+        options[setting].is_repeatable = setting_is_repeatable(setting);
     }
 
     return &options[setting];

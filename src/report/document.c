@@ -8,7 +8,7 @@
 #include "core/base/text.h"
 #include "report/timeline.h"
 
-enum { FORMATTED_BYTES = 8192 };
+enum { FORMATTED_BYTES = 16384 };
 
 /* Divides the text of a block at its tabs.  Code or a quote is one cell, whatever it contains. */
 static void find_cells(struct block *block) {

@@ -23,6 +23,7 @@
 #include "core/trace/subject.h"
 #include "core/trace/summary.h"
 #include "report/captions.h"
+#include "report/command_line.h"
 #include "report/document.h"
 #include "report/phrases.h"
 #include "report/run_record.h"
@@ -356,7 +357,7 @@ void sections_add_folded_course(struct document *document, const struct run_reco
 
 /* Adds the value of a setting in a run, or nothing if the run does not have it. */
 static void add_value(const struct trace_header *header, enum setting setting, struct text *out) {
-    struct text line = text_local(4 * PROGRAM_BYTES);
+    struct text line = text_local(COMMAND_LINE_BYTES);
     struct settings settings;
     settings_of_run(header, &settings);
     if (!settings_have(&settings, setting) || phrases_of(header).setting[setting] == NULL)
@@ -377,7 +378,7 @@ static void add_value(const struct trace_header *header, enum setting setting, s
 
 void sections_add_setting_rows(struct document *document, const struct trace_header *header) {
     for (enum setting setting = 0; setting < settings_count(); setting++) {
-        struct text value = text_local(4 * PROGRAM_BYTES);
+        struct text value = text_local(COMMAND_LINE_BYTES);
         add_value(header, setting, &value);
         if (value.length > 0)
             document_add(document, BLOCK_ROW, "%s\t%s\t%s", setting_word(setting), value.data,

@@ -116,16 +116,18 @@ struct settings {
 };
 
 enum setting_type {
-    VALUE_FLAG,    /* bool; the setting has no argument */
-    VALUE_TIMER,   /* int64_t microseconds, more than 0 */
-    VALUE_LIMIT,   /* likewise, but 0 may be given, and is kept as LIMIT_ZERO_US */
-    VALUE_WORD,    /* char[] */
-    VALUE_CHOICE,  /* char[], one of the row's words */
-    VALUE_COMMAND, /* char[], for a shell; never read from a file */
-    VALUE_PATTERN, /* char[], a regular expression; never read from a file */
-    VALUE_PATHS,   /* char[], a line for each time that it is given; never read from a file */
-    VALUE_OTHER,   /* what the row's functions read and print */
-    VALUE_LIST,    /* likewise; in an option, `+` and `,` stand for blanks */
+    VALUE_FLAG,     /* bool; the setting has no argument */
+    VALUE_TIMER,    /* int64_t microseconds, more than 0 */
+    VALUE_LIMIT,    /* likewise, but 0 may be given, and is kept as LIMIT_ZERO_US */
+    VALUE_WORD,     /* char[] */
+    VALUE_CHOICE,   /* char[], one of the row's words */
+    VALUE_COMMAND,  /* char[], for a shell; never read from a file */
+    VALUE_COMMANDS, /* char[][PROGRAM_BYTES], likewise, one for each time that it is given */
+    VALUE_PATTERN,  /* char[], a regular expression that joins all those given; never read from a
+                       file */
+    VALUE_PATHS,    /* char[], a line for each time that it is given; never read from a file */
+    VALUE_OTHER,    /* what the row's functions read and print */
+    VALUE_LIST,     /* likewise; in an option, `+` and `,` stand for blanks */
 };
 
 struct setting_info {
@@ -163,6 +165,9 @@ uint64_t settings_taken_by(const struct subject *subject);
 /* Returns the SETTING_BIT()s of those that no file may give, but for the program. */
 uint64_t settings_of_command_line(void);
 
+/* Does each value count if the setting is given several times? */
+bool setting_is_repeatable(enum setting setting);
+
 /* Was this setting chosen, rather than left at its default? */
 static inline bool settings_have(const struct settings *self, enum setting setting) {
     return (self->given >> setting & 1u) != 0;
@@ -187,7 +192,7 @@ void settings_init(struct settings *self);
 
 /* Fills *out with all settings of a run, so that the defaults of a later version do not matter. */
 void settings_of_run(const struct trace_header *header, struct settings *out);
-/* Sets one from an option's value, in which `+` may stand for a blank.  Broken rules add up.  The
+/* Sets one from an option's value, in which `+` may stand for a blank.  Repeatable ones add up. The
  * PROGRAM `none` is the built-in election.  Only the user may choose a shell command: a scenario
  * file may come from anywhere. */
 bool settings_set(struct settings *self, enum setting setting, const char *value,

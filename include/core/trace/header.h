@@ -37,7 +37,7 @@ struct programs {
     struct kinds kinds;       /* the nodes that are no members */
     char leaders[8];          /* "many", "one" or ""; see programs_have_many_leaders() */
     int64_t patience_us;      /* see header_patience_us(); not in the trace */
-    OWN_ROOM(21 * 1024);      /* the rest of the subject's setup */
+    OWN_ROOM(28 * 1024);      /* the rest of the subject's setup */
 };
 
 struct trace_header {

@@ -51,7 +51,9 @@ extern const char *const member_pattern_variables[WORK_ENDS + 1];
 #define MEMBER_ENTRY_VARIABLE "RINGLEADER_ENTRY"
 /* If this one is set, the member may be that node. */
 #define MEMBER_REACHED_VARIABLE "RINGLEADER_REACHED"
-/* For an application: the command of --request. */
+/* For an application: the command of each --app, with its index after this name, and that of
+ * --request. */
+#define MEMBER_APP_VARIABLE "RINGLEADER_APP_"
 #define MEMBER_REQUEST_VARIABLE "RINGLEADER_REQUEST"
 /* If this one is set, the member's commands run as user 0. */
 #define MEMBER_ROOT_VARIABLE "RINGLEADER_ROOT"

@@ -96,7 +96,14 @@ uint64_t settings_taken_by(const struct subject *subject) {
 /* Is its value a text that only the command line can give, and that needs quotes there? */
 static bool is_quoted(enum setting setting) {
     const enum setting_type type = setting_row(setting)->type;
-    return type == VALUE_COMMAND || type == VALUE_PATTERN || type == VALUE_PATHS;
+    return type == VALUE_COMMAND || type == VALUE_COMMANDS || type == VALUE_PATTERN ||
+           type == VALUE_PATHS;
+}
+
+bool setting_is_repeatable(enum setting setting) {
+    const enum setting_type type = setting_row(setting)->type;
+    return setting == SETTING_BREAK || type == VALUE_COMMANDS || type == VALUE_PATTERN ||
+           type == VALUE_PATHS;
 }
 
 uint64_t settings_of_command_line(void) {
@@ -250,6 +257,7 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
             problem = node_names_problem(member);
         break;
     case VALUE_COMMAND:
+    case VALUE_COMMANDS:
     case VALUE_PATTERN:
     case VALUE_PATHS:
         problem = row->refusal != NULL
@@ -298,13 +306,11 @@ bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
     return reader_fail(in);
 }
 
-/* Stores a setting that is a shell command, without the blanks around it.  The program `none` is
- * stored as "", the built-in election.  Returns false, with *error, if the command is empty or
- * too long. */
-static bool set_command(struct settings *self, enum setting setting, const char *command,
-                        struct statement_error *error) {
-    struct text text =
-        text_in((char *)self + setting_row(setting)->offset, setting_row(setting)->bytes);
+/* Stores a shell command in `text`, a part of the setting's value, without the blanks around it.
+ * The program `none` is stored as "", the built-in election.  Returns false, with *error, if the
+ * command is empty or too long. */
+static bool set_command(struct settings *self, enum setting setting, struct text text,
+                        const char *command, struct statement_error *error) {
     command += strspn(command, " ");
     size_t length = strlen(command);
     while (length > 0 && command[length - 1] == ' ')
@@ -326,14 +332,55 @@ static bool set_command(struct settings *self, enum setting setting, const char 
            statement_fail(error, 1, "expected a program, such as ./raft or python3 raft.py");
 }
 
-/* Stores a regular expression as it is.  Returns false, with *error, if it is empty or too long. */
-static bool set_pattern(struct settings *self, enum setting setting, const char *pattern,
+/* Stores a command after those that the setting has.  Returns false, with *error, if it cannot. */
+static bool add_command(struct settings *self, enum setting setting, const char *command,
                         struct statement_error *error) {
-    if (pattern[0] == '\0' || strlen(pattern) >= setting_row(setting)->bytes)
-        return statement_fail(error, 1, "expected a part of a line, of 1 to %d bytes",
-                              (int)setting_row(setting)->bytes - 1);
+    const struct setting_info *row = setting_row(setting);
+    char *commands = (char *)self + row->offset;
+    for (size_t at = 0; at < row->bytes; at += PROGRAM_BYTES) {
+        if (commands[at] == '\0')
+            return set_command(self, setting, text_in(commands + at, PROGRAM_BYTES), command,
+                               error);
+    }
 
-    text_copy((char *)self + setting_row(setting)->offset, setting_row(setting)->bytes, pattern);
+    return statement_fail(error, 1, "at most %d of them", (int)(row->bytes / PROGRAM_BYTES));
+}
+
+/* Does a regular expression refer to a group by its number, as \1 and \g{1} do? */
+static bool has_numbered_reference(const char *pattern) {
+    for (const char *at = pattern; (at = strchr(at, '\\')) != NULL && at[1] != '\0'; at += 2) {
+        const char *number = at[1] == 'g' ? at + 2 + (at[2] == '{') : at + 1;
+        if (*number >= '1' && *number <= '9')
+            return true;
+    }
+
+    return false;
+}
+
+/* Stores a regular expression, as an alternative to those that the setting has.  Returns false,
+ * with *error, if it cannot. */
+static bool add_pattern(struct settings *self, enum setting setting, const char *pattern,
+                        struct statement_error *error) {
+    const struct setting_info *row = setting_row(setting);
+    char *stored = (char *)self + row->offset;
+    if (pattern[0] == '\0' || strlen(pattern) >= row->bytes)
+        return statement_fail(error, 1, "expected a part of a line, of 1 to %d bytes",
+                              (int)row->bytes - 1);
+    if (stored[0] != '\0' && has_numbered_reference(pattern))
+        return statement_fail(error, 1,
+                              "repeated patterns are joined, which renumbers their groups; "
+                              "refer to the previous group as \\g{-1}");
+
+    /* The parentheses confine an option such as (?i) to its own pattern. */
+    struct text joined = text_local(PROGRAM_BYTES);
+    if (stored[0] != '\0')
+        text_addf(&joined, "(?:%s)|", stored);
+    text_add(&joined, pattern);
+    if (joined.length >= row->bytes)
+        return statement_fail(error, 1, "the patterns, joined into one, have more than %d bytes",
+                              (int)row->bytes - 1);
+
+    text_copy(stored, row->bytes, joined.data);
     self->given |= UINT64_C(1) << setting;
     return true;
 }
@@ -361,11 +408,15 @@ enum { LINE_BYTES = 600 }; /* enough to name all rules */
 bool settings_set(struct settings *self, enum setting setting, const char *value,
                   struct statement_error *error) {
     struct text copy = text_local(LINE_BYTES);
-    if (setting_row(setting)->type == VALUE_COMMAND)
-        return set_command(self, setting, value, error);
-    if (setting_row(setting)->type == VALUE_PATTERN)
-        return set_pattern(self, setting, value, error);
-    if (setting_row(setting)->type == VALUE_PATHS)
+    const struct setting_info *row = setting_row(setting);
+    if (row->type == VALUE_COMMAND)
+        return set_command(self, setting, text_in((char *)self + row->offset, row->bytes), value,
+                           error);
+    if (row->type == VALUE_COMMANDS)
+        return add_command(self, setting, value, error);
+    if (row->type == VALUE_PATTERN)
+        return add_pattern(self, setting, value, error);
+    if (row->type == VALUE_PATHS)
         return add_path(self, setting, value, error);
 
     text_add(&copy, value);
@@ -605,17 +656,27 @@ static void add_value(const struct settings *self, enum setting setting, struct 
     }
 }
 
-/* Adds each path of a VALUE_PATHS as a word for a shell, after `before` and a blank. */
-static void add_paths(const struct settings *self, enum setting setting, const char *before,
+/* Does the setting keep the values of a repeated option apart? */
+static bool has_items(enum setting setting) {
+    return setting_row(setting)->type == VALUE_PATHS ||
+           setting_row(setting)->type == VALUE_COMMANDS;
+}
+
+/* Adds each of those values as a word for a shell, after `before` and a blank. */
+static void add_items(const struct settings *self, enum setting setting, const char *before,
                       struct text *out) {
-    const char *at = (const char *)self + setting_row(setting)->offset, *end = at + strlen(at);
-    while (at < end) {
-        struct text path = text_local(PROGRAM_BYTES);
-        size_t length;
-        const char *line = text_next_line(&at, end, &length);
-        text_add_n(&path, line, length);
+    const struct setting_info *row = setting_row(setting);
+    const char *items = (const char *)self + row->offset;
+    for (size_t at = 0; at < row->bytes && items[at] != '\0';) {
+        struct text item = text_local(PROGRAM_BYTES);
+        text_add_n(&item, items + at, strcspn(items + at, row->type == VALUE_PATHS ? "\n" : ""));
         text_addf(out, "%s ", before);
-        text_add_shell_word(out, path.data);
+        text_add_shell_word(out, item.data);
+
+        if (row->type == VALUE_COMMANDS)
+            at += PROGRAM_BYTES;
+        else
+            at += item.length + (items[at + item.length] == '\n');
     }
 }
 
@@ -638,8 +699,8 @@ static void add_option_value(const struct settings *self, enum setting setting, 
 
 void setting_print(const struct settings *self, enum setting setting, struct text *out) {
     text_add(out, setting_row(setting)->word);
-    if (setting_row(setting)->type == VALUE_PATHS)
-        add_paths(self, setting, "", out);
+    if (has_items(setting))
+        add_items(self, setting, "", out);
     else if (is_quoted(setting) && setting != SETTING_PROGRAM)
         add_option_value(self, setting, out);
     else
@@ -661,8 +722,8 @@ void settings_print_options(const struct settings *self, struct text *out) {
             continue;
 
         const char *option = text_temp(" %s%s", setting_prefix(i), setting_word(i));
-        if (setting_row(i)->type == VALUE_PATHS) {
-            add_paths(self, i, option, out);
+        if (has_items(i)) {
+            add_items(self, i, option, out);
         } else {
             text_add(out, option);
             add_option_value(self, i, out);

@@ -107,8 +107,6 @@ static void add_of_copy(const struct trace_header *header, const struct system_c
     const struct system_setup *setup = system_setup(header);
     const struct node_set store =
         set_minus(header_system_nodes(header), header->programs.kinds.declared[KIND_PROXY]);
-    environment_add(out, member_job_variables[JOB_START],
-                    setup->has_app ? setup->app : header->programs.command);
     add_patterns(setup, out);
 
     environment_add(out, MEMBER_USERS_VARIABLE, MEMBER_USERS_COPY);
@@ -198,6 +196,7 @@ void environment_of_member(const struct trace_header *header, const struct syste
     add_of_run(header, shared, out);
 
     if (header->subject == &subject_service && !set_has(store, node)) {
+        environment_add(out, member_job_variables[JOB_START], header->programs.command);
         add_of_copy(header, config, set_first(store), shared, out);
         return;
     }
@@ -248,9 +247,12 @@ void environment_of_outside(const struct trace_header *header, const struct syst
 
 void environment_of_app(const struct trace_header *header, const struct system_config *config,
                         uint8_t entry, const char *shared, struct text *out) {
+    const struct system_setup *setup = system_setup(header);
     environment_add(out, MEMBER_SELF_VARIABLE, APP_NAME);
     environment_add(out, "NODE", APP_NAME);
     add_of_run(header, shared, out);
     add_of_copy(header, config, entry, shared, out);
-    environment_add(out, MEMBER_REQUEST_VARIABLE, system_setup(header)->request);
+    environment_add(out, MEMBER_REQUEST_VARIABLE, setup->request);
+    for (int i = 0; i < setup->app_count; i++)
+        environment_add(out, text_temp(MEMBER_APP_VARIABLE "%d", i), setup->app[i]);
 }

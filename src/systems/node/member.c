@@ -15,9 +15,11 @@
  *
  * A copy of the user's service has only the first job.  That starts on the request `begin`, and
  * again whenever it has ended.  Its output is read here (copy_output.h), and `waits` and `answered`
- * tell whether it waits for its store.  The user's application is run as such a copy, perhaps with
- * requests beside it (requests.h).  The output of one's own system is read in the same way, if
+ * tell whether it waits for its store.  The output of one's own system is read in the same way, if
  * there are patterns for its work.
+ *
+ * The sandbox of the user's application has no jobs.  It runs the application's processes
+ * (app_processes.h), perhaps with requests beside them (requests.h).
  */
 #include "systems/node/member.h"
 
@@ -52,6 +54,8 @@
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/impact.h"
 #include "systems/subject/trace/writes.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/workload/app_processes.h"
 #include "systems/workload/copy_output.h"
 #include "systems/workload/patterns.h"
 #include "systems/workload/requests.h"
@@ -116,6 +120,9 @@ struct member_process {
     int64_t begin_us; /* when its service is to be started; TIME_NEVER */
     struct copy_output output;
     struct unanswered unanswered;
+
+    /* Only for the application, which has `unanswered`, too. */
+    struct app_processes app;
     struct requests requests;
 };
 
@@ -474,7 +481,7 @@ static void plan_restart(struct member_process *self) {
 
 static void report_unanswered(struct member_process *self) {
     /* A copy may rightly get no answer, while it asks for the lock. */
-    const int64_t served_us = time_max(self->output.matched_us, self->requests.served_us);
+    const int64_t served_us = time_max(self->app.matched_us, self->requests.served_us);
     const int64_t asked_from_us = self->is_app ? served_us - TICK_US : TIME_NEVER;
 
     const enum unanswered_news news =
@@ -495,11 +502,8 @@ static void serve_copy(struct member_process *self) {
         start_job(self, JOB_START);
     }
 
-    if (self->frozen)
-        return;
-
-    requests_serve(&self->requests, self->now_us);
-    report_unanswered(self);
+    if (!self->frozen)
+        report_unanswered(self);
 }
 
 /* Returns a variable that is meant only for us, or "", and keeps the jobs from inheriting it. */
@@ -509,32 +513,55 @@ static const char *take_variable(const char *name) {
     return value != NULL ? value : "";
 }
 
-/* Finds out whether this member prints work, and is a copy of a service, and prepares for that. */
-static void prepare_copy(struct member_process *self, uint8_t node) {
-    const char *patterns[PATTERN_KINDS];
-    struct err_info info;
-    self->reads_output = self->is_app;
+/* Returns whether there is any pattern. */
+static bool take_patterns(const char *patterns[PATTERN_KINDS]) {
+    bool has_any = false;
     for (int i = 0; i < PATTERN_KINDS; i++) {
         patterns[i] = take_variable(member_pattern_variables[i]);
-        self->reads_output |= patterns[i][0] != '\0';
+        has_any |= patterns[i][0] != '\0';
     }
 
-    if (self->reads_output && copy_output_open(&self->output, patterns, &info) != ERR_NONE)
-        inside_fail("", info.text);
+    return has_any;
+}
 
+/* Makes the store reachable at localhost.  Returns false if this sandbox is no client of one. */
+static bool reach_store(uint8_t node) {
     const char *entry = take_variable(MEMBER_ENTRY_VARIABLE);
-    self->is_copy = entry[0] != '\0';
-    if (!self->is_copy)
-        return;
-
-    self->begin_us = self->is_app ? 0 : TIME_NEVER;
-    self->requests = (struct requests){ .command = take_variable(MEMBER_REQUEST_VARIABLE) };
+    if (entry[0] == '\0')
+        return false;
 
     if (!sandbox_reach_store(node, (uint8_t)(entry[0] - 'A'),
                              take_variable(MEMBER_STORE_NAME_VARIABLE),
                              take_variable(MEMBER_STORE_PORTS_VARIABLE)))
         inside_report("warning cannot reach the store at localhost, only by its variables: ",
                       strerror(errno));
+    return true;
+}
+
+/* Finds out whether this member prints work, and is a copy of a service, and prepares for that. */
+static void prepare_copy(struct member_process *self, uint8_t node) {
+    const char *patterns[PATTERN_KINDS];
+    struct err_info info;
+    self->reads_output = take_patterns(patterns);
+    if (self->reads_output && copy_output_open(&self->output, patterns, &info) != ERR_NONE)
+        inside_fail("", info.text);
+
+    self->is_copy = reach_store(node);
+    self->begin_us = TIME_NEVER;
+}
+
+static void prepare_app(struct member_process *self) {
+    const char *patterns[PATTERN_KINDS], *commands[APP_PROCESSES_MAX];
+    struct err_info info;
+    (void)take_patterns(patterns);
+    for (int i = 0; i < APP_PROCESSES_MAX; i++)
+        commands[i] = take_variable(text_temp(MEMBER_APP_VARIABLE "%d", i));
+    if (app_processes_open(&self->app, commands, patterns, getenv("RINGLEADER_LOGS"), &info) !=
+        ERR_NONE)
+        inside_fail("", info.text);
+
+    self->requests = (struct requests){ .command = take_variable(MEMBER_REQUEST_VARIABLE) };
+    (void)reach_store(SANDBOX_APP);
 }
 
 /* ---- requests from ringleader ----------------------------------------------------------- */
@@ -670,7 +697,6 @@ static _Noreturn void serve(struct member_process *self) {
         int status;
 
         for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
-            requests_take_exit(&self->requests, pid, process_shell_status(status), self->now_us);
             for (struct job *job = self->job; job < self->job + JOB_COUNT; job++) {
                 if (job->pid != pid)
                     continue;
@@ -718,6 +744,37 @@ static _Noreturn void serve(struct member_process *self) {
         }
 
         wait_until(self, fds, self->now_us + time_min(wait_us, TICK_US));
+    }
+}
+
+/* The main loop of the application's sandbox.  It exits when ringleader closes our stdin. */
+static _Noreturn void serve_app(struct member_process *self) {
+    struct pollfd fds[1 + APP_STREAMS_MAX] = { { STDIN_FILENO, POLLIN, 0 } };
+    const unsigned watched = 1 + app_processes_watch(&self->app, fds + 1);
+    struct text line = text_local(200);
+
+    for (int64_t ports_due_us = 0;;) {
+        int status;
+        self->now_us = sys_real_ns() / 1000;
+        while (inside_next_line(&self->ringleader, &line))
+            on_request(self, line.data);
+        if (self->ringleader.out < 0)
+            power_off(0);
+
+        for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
+            requests_take_exit(&self->requests, pid, process_shell_status(status), self->now_us);
+            app_processes_take_exit(&self->app, pid, process_shell_status(status), self->now_us);
+        }
+
+        if (self->now_us >= ports_due_us) {
+            sandbox_prefer_own_listeners();
+            ports_due_us = self->now_us + 2 * TICK_US;
+        }
+
+        requests_serve(&self->requests, self->now_us);
+        report_unanswered(self);
+        if (!app_processes_serve(&self->app, self->now_us))
+            (void)sys_poll(fds, watched, 1000 * TICK_US);
     }
 }
 
@@ -776,11 +833,11 @@ void member_main(void) {
     const char *own = getenv("NODE_DIR");
     self.disk.folder = own != NULL ? realpath(own, NULL) : NULL;
     const bool is_outside = text_equal(name, OUTSIDE_NAME);
+    self.is_app = text_equal(name, APP_NAME);
     if (name[0] == '\0' || self.disk.folder == NULL || nodes == 0 || folder == NULL ||
-        self.job[is_outside ? JOB_WRITE : JOB_START].command == NULL)
+        (!self.is_app && self.job[is_outside ? JOB_WRITE : JOB_START].command == NULL))
         inside_fail("ringleader: ", MEMBER_ARGUMENT " is for ringleader itself");
 
-    self.is_app = text_equal(name, APP_NAME);
     const uint8_t node = is_outside    ? SANDBOX_OUTSIDE
                          : self.is_app ? SANDBOX_APP
                                        : (uint8_t)(name[0] - 'A');
@@ -810,13 +867,18 @@ void member_main(void) {
         inside_fail("", info.text);
     if (getenv(FENCE_SOCKET_VARIABLE) != NULL && !fence_socket_open(&self.fencing))
         inside_fail("cannot open the socket for fencing: ", strerror(errno));
-    prepare_copy(&self, node);
+    if (self.is_app)
+        prepare_app(&self);
+    else
+        prepare_copy(&self, node);
     if (take_variable(MEMBER_REACHED_VARIABLE)[0] != '\0')
         (void)sandbox_allow_localhost(); /* if this fails, a copy tells of it */
 
     /* Our stdin is a local socket to ringleader, so it can carry the descriptor. */
     (void)sandbox_send_fd(STDIN_FILENO, packets);
     (void)fcntl(STDIN_FILENO, F_SETFL, O_NONBLOCK);
+    if (self.is_app)
+        serve_app(&self);
     serve(&self);
 }
 

@@ -76,7 +76,8 @@ enum err members_make_shared(struct members *self, struct err_info *info) {
 enum err members_keep_logs(struct members *self, struct err_info *info) {
     const char *logs = self->setup->log_folder;
     for (uint8_t id = 0; logs[0] != '\0' && id < SANDBOXES_MAX; id++) {
-        const bool is_app = id == OUTSIDE_APP && self->setup->has_app;
+        /* Several processes have a log each, which their sandbox opens. */
+        const bool is_app = id == OUTSIDE_APP && self->setup->app_count == 1;
         if (id >= self->nodes && !is_app)
             continue;
 

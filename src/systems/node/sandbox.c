@@ -401,6 +401,38 @@ bool sandbox_reach_store(uint8_t node, uint8_t store, const char *name, const ch
     return good;
 }
 
+/* Deletes the rule of each port that has a listener for 127.0.0.1 in this table of /proc. */
+static void release_ports_in(const char *table) {
+    enum { STATE_LISTEN = 0x0A };
+    char line[256];
+    FILE *file = fopen(table, "re");
+    if (file == NULL)
+        return;
+
+    /* After the heading come the listeners: "0: 0100007F:1538 00000000:0000 0A ...". */
+    for (bool is_heading = true; fgets(line, sizeof line, file) != NULL; is_heading = false) {
+        char host[33], port[5], state[3];
+        if (is_heading)
+            continue;
+        if (sscanf(line, "%*s %32[^:]:%4s %*s %2s", host, port, state) != 3 ||
+            strtoul(state, NULL, 16) != STATE_LISTEN)
+            break;
+
+        /* The last word is the IPv4 address, also in an IPv6 socket that takes IPv4. */
+        const unsigned long last_word = strtoul(host + strlen(host) - 8, NULL, 16);
+        if (last_word == htonl(INADDR_ANY) || last_word == htonl(INADDR_LOOPBACK))
+            (void)change_rule(RTM_DELRULE, STORE_PRIORITY, STORE_TABLE,
+                              (uint16_t)strtoul(port, NULL, 16));
+    }
+
+    fclose(file);
+}
+
+void sandbox_prefer_own_listeners(void) {
+    release_ports_in("/proc/net/tcp");
+    release_ports_in("/proc/net/tcp6");
+}
+
 /* ---- host names ------------------------------------------------------------------------- */
 
 static bool write_hosts(uint8_t nodes, const char *names) {

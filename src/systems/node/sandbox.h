@@ -57,6 +57,8 @@ bool sandbox_allow_localhost(void);
 /* For a copy of a service: the host names `store` and `name` (may be "") are the node `store`, and
  * so is 127.0.0.1 for TCP to these ports, a list such as "6379=redis 26379=redis". */
 bool sandbox_reach_store(uint8_t node, uint8_t store, const char *name, const char *ports);
+/* Takes that back, for good, for each port on which a process of this sandbox now listens. */
+void sandbox_prefer_own_listeners(void);
 /* From outside a sandbox: takes the carrier of its interface away, or gives it back.  `packets` is
  * its packet socket.  Addresses, routes and permanent ARP entries stay.  False: errno. */
 bool sandbox_set_carrier(int packets, bool has_carrier);

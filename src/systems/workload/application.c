@@ -96,6 +96,11 @@ static void on_waits(struct application *self, const char *at) {
 }
 
 void application_take_line(struct application *self, const char *line, bool is_ready) {
+    if (text_starts(line, "process ")) {
+        line += strlen("process ");
+        (void)copy_output_take_number(&line);
+    }
+
     const char *rest = line + strcspn(line, " ");
     rest += *rest == ' ';
 

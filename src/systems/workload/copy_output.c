@@ -28,7 +28,6 @@
 
 #define MERGE_US                                                                                   \
     (20 * US_PER_MS) /* a lock's lines of work are reported at most once in this time */
-#define CLOCK_US (40 * US_PER_MS)
 enum { LINES_AT_ONCE = 256, TERMINAL_COLUMNS = 1000 };
 
 /* ---- opening ---- */
@@ -49,9 +48,8 @@ static bool open_terminal(int *ours, int *theirs) {
 }
 
 enum err copy_output_open(struct copy_output *self, const char *const sources[PATTERN_KINDS],
-
                           struct err_info *info) {
-    *self = (struct copy_output){ .reports_all = true };
+    *self = (struct copy_output){ .log_fd = STDERR_FILENO, .reports_all = true };
     for (int i = 0; i < COPY_STREAMS; i++) {
         self->stream[i].in = -1;
         if (!open_terminal(&self->stream[i].out, &self->service_fd[i]))
@@ -65,27 +63,31 @@ enum err copy_output_open(struct copy_output *self, const char *const sources[PA
 
 /* ---- lines of work ---- */
 
-static void report_work(const struct held_line *held) {
+static void report(const struct copy_output *self, const char *word, const char *rest) {
+    inside_report(text_temp("%s%s", self->prefix, word), rest);
+}
+
+static void report_work(const struct copy_output *self, const struct held_line *held) {
     const struct pattern_match *match = &held->match;
     char rest[sizeof *match + 100];
     snprintf(rest, sizeof rest, "%d %" PRId64 " %" PRIu32 " %s\t%s\t%s\t%s", (int)match->kind,
              held->printed_us, held->count - 1, match->lock, match->line.job, match->line.token,
              match->line.text);
-    inside_report("work ", rest);
+    report(self, "work ", rest);
 }
 
-static void release(struct held_line *held) {
+static void release(const struct copy_output *self, struct held_line *held) {
     if (held->count == 0)
         return;
 
-    report_work(held);
+    report_work(self, held);
     held->reported_us = held->printed_us;
     held->count = 0;
 }
 
-static void release_all(struct copy_output *self) {
+void copy_output_flush(struct copy_output *self) {
     for (int i = 0; i < WORK_LOCKS_MAX; i++)
-        release(&self->held[i]);
+        release(self, &self->held[i]);
 }
 
 /* Returns the place for a lock's lines: its own, or else the one that was unused for longest. */
@@ -98,7 +100,7 @@ static struct held_line *place_of(struct copy_output *self, const char *lock) {
             oldest = held;
     }
 
-    release(oldest);
+    release(self, oldest);
     oldest->reported_us = 0;
     return oldest;
 }
@@ -112,7 +114,7 @@ static void on_match(struct copy_output *self, const struct pattern_match *match
     struct held_line alone = { .count = 0 };
     struct held_line *held = match->kind == WORK_PIECE ? place_of(self, match->lock) : &alone;
     if (!can_merge(&held->match.line, &match->line)) {
-        release(held);
+        release(self, held);
         held->reported_us = 0;
     }
 
@@ -122,10 +124,10 @@ static void on_match(struct copy_output *self, const struct pattern_match *match
     self->matched_us = self->written_us;
 
     if (match->kind != WORK_PIECE) {
-        release_all(self);
-        report_work(held);
+        copy_output_flush(self);
+        report_work(self, held);
     } else if (held->printed_us - held->reported_us >= MERGE_US) {
-        release(held);
+        release(self, held);
     }
 }
 
@@ -160,7 +162,7 @@ static void on_line(struct copy_output *self, const char *bytes, size_t length) 
     char end = '\n';
     struct pattern_match match;
     add_plain(bytes, length, &line);
-    (void)!writev(STDERR_FILENO, (struct iovec[]){ { line.data, line.length }, { &end, 1 } }, 2);
+    (void)!writev(self->log_fd, (struct iovec[]){ { line.data, line.length }, { &end, 1 } }, 2);
 
     const bool matches = patterns_match(self->patterns, line.data, &match);
     redact_in_place(line.data, line.length);
@@ -170,33 +172,43 @@ static void on_line(struct copy_output *self, const char *bytes, size_t length) 
     }
 
     last_words_take(&self->last_words, line.data, line.length);
-    if (matches && match.kind != WORK_ENDS)
+    if (matches && (match.kind != WORK_ENDS || self->ends_are_work))
         forget_words_before_work(self);
     else if (self->reports_all && line.length > 0)
-        inside_report("said ", line.data);
+        report(self, "said ", line.data);
+}
+
+/* Returns true if there may be more. */
+static bool read_stream(struct copy_output *self, struct process *stream) {
+    for (int count = 0; count < LINES_AT_ONCE; count++) {
+        const char *line;
+        size_t length;
+        const enum process_read got = process_read_line(stream, &line, &length);
+        if (got == PROCESS_LINE)
+            on_line(self, line, length);
+        else if (got != PROCESS_LONG)
+            return false;
+    }
+
+    return true;
+}
+
+bool copy_output_read_lines(struct copy_output *self) {
+    bool has_more = false;
+    for (int i = 0; i < COPY_STREAMS; i++)
+        has_more |= read_stream(self, &self->stream[i]);
+    return has_more;
 }
 
 bool copy_output_read(struct copy_output *self, int64_t now_us, bool is_frozen) {
-    for (int i = 0; i < COPY_STREAMS; i++) {
-        for (int count = 0;; count++) {
-            const char *line;
-            size_t length;
-            if (count == LINES_AT_ONCE)
-                return true;
-
-            const enum process_read got = process_read_line(&self->stream[i], &line, &length);
-            if (got == PROCESS_LINE)
-                on_line(self, line, length);
-            else if (got != PROCESS_LONG)
-                break;
-        }
-    }
+    if (copy_output_read_lines(self))
+        return true;
 
     self->written_us = time_max(self->written_us, now_us);
-    if (now_us - self->clock_us < CLOCK_US)
+    if (now_us - self->clock_us < COPY_CLOCK_US)
         return false;
 
-    release_all(self);
+    copy_output_flush(self);
     self->clock_us = now_us;
     if (!is_frozen)
         inside_report("clock ", text_temp("%" PRId64, now_us));
@@ -218,12 +230,12 @@ void copy_output_exit(struct copy_output *self, int status, int64_t now_us, bool
         self->stream[i] = (struct process){ .in = -1, .out = self->stream[i].out };
     }
 
-    release_all(self);
+    copy_output_flush(self);
     last_words_describe(&self->last_words, &words);
     memset(&self->last_words, 0, sizeof self->last_words);
     self->first_matched_us = 0;
     if (!is_expected)
-        inside_report("exit ", text_temp("%d %" PRId64 " %s", status, now_us, words.data));
+        report(self, "exit ", text_temp("%d %" PRId64 " %s", status, now_us, words.data));
 }
 
 /* ---- for the reader of the reports ---- */

@@ -14,6 +14,7 @@
 #include "systems/subject/trace/component.h"
 
 enum { PATTERN_BYTES = 200, REMEDY_BYTES = 256, LOG_FOLDER_BYTES = 512 };
+enum { APP_PROCESSES_MAX = 8 }; /* how often --app may be given */
 #define STALE_ANY_US LIMIT_ZERO_US
 
 /* The failures for which a system's file can name a remedy. */
@@ -93,7 +94,9 @@ struct system_setup {
     /* Only with an application (assets/manual/applications.md), which has `works` and `idle_us`,
      * too.  Its commands are for a shell, and not in the trace. */
     bool has_app;
-    char app[PROGRAM_BYTES], request[PROGRAM_BYTES];
+    uint8_t app_count;                          /* its processes, one for each --app */
+    char app[APP_PROCESSES_MAX][PROGRAM_BYTES]; /* their commands; "" after the last */
+    char request[PROGRAM_BYTES];
 
     /* For nodes that print their work: one's own system, or a service (assets/manual/locks.md),
      * whose store `system` and `title` describe. */
@@ -135,6 +138,8 @@ OWN_FITS(struct system_setup, struct programs);
 bool programs_are_service(const struct programs *programs);
 /* Are nodes judged by the lines that they print?  With --app, a pattern is the application's. */
 bool programs_print_work(const struct programs *programs);
+/* Returns the number of --app commands.  It is 0 in a header that was read from a trace. */
+uint8_t setup_count_app_commands(const struct system_setup *setup);
 /* Is it the user's own system, which has no file that describes it? */
 bool header_is_own_system(const struct trace_header *header);
 

@@ -179,7 +179,7 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
     if (header_is_own_system(header) && lacks_command)
         phrases->unrepeatable =
             "A trace does not have the --state and --client commands of this service.";
-    if (setup->has_app && setup->app[0] == '\0')
+    if (setup->has_app && setup_count_app_commands(setup) == 0)
         phrases->unrepeatable = "A trace does not have the --app and --request commands.";
 }
 

@@ -26,11 +26,13 @@
  * A.log or A.sentinel.log, or NULL.  That run may have had more nodes than this one. */
 static const char *next_log(DIR *folder) {
     _Static_assert(NODES_MAX == 10, "A to J");
+    _Static_assert(APP_PROCESSES_MAX == 8, "app-1 to app-8");
     if (folder == NULL)
         return NULL;
 
     for (const struct dirent *file = readdir(folder); file != NULL; file = readdir(folder)) {
-        if (text_equal(file->d_name, APP_NAME ".log"))
+        if (text_equal(file->d_name, APP_NAME ".log") ||
+            fnmatch(APP_NAME "-[12345678].log", file->d_name, 0) == 0)
             return file->d_name;
         if (fnmatch("[ABCDEFGHIJ].*", file->d_name, 0) == 0 &&
             fnmatch("*.log", file->d_name, 0) == 0)

@@ -151,7 +151,7 @@ static const struct setting_info rows[] = {
                            .print = print_store_nodes },
     [ROW(WORKS)] = { "works", "REGEX",
                      "a line that the leader prints for each piece of work; it may have the "
-                     "groups lock, job and token",
+                     "groups lock, job and token (repeatable)",
                      VALUE_PATTERN, OWN(works), .is_option = true, .heading = HEADING_SERVICE,
                      .refusal = PATTERN_IN_FILE },
     [ROW(BEGINS)] = { "begins", "REGEX",
@@ -168,11 +168,12 @@ static const struct setting_info rows[] = {
                       VALUE_PATHS, OWN(config_paths), .is_option = true, .heading = HEADING_SYSTEM,
                       .refusal = "a configuration file is named on the command line: ringleader "
                                  "... --config FILE" },
-    [ROW(APP)] = { "app", "COMMAND", "your application; it is served when it prints --works",
-                   VALUE_COMMAND, OWN(app), .is_option = true, .heading = HEADING_APP,
-                   .refusal = APP_IN_FILE, .property = "application" },
-    [ROW(REQUEST)] = { "request", "COMMAND", "or it is served when this command succeeds beside it",
-                       VALUE_COMMAND, OWN(request), .is_option = true, .heading = HEADING_APP,
+    [ROW(APP)] = { "app", "COMMAND", "a process of your application (repeatable)", VALUE_COMMANDS,
+                   OWN(app), .is_option = true, .heading = HEADING_APP, .refusal = APP_IN_FILE,
+                   .property = "application" },
+    [ROW(REQUEST)] = { "request", "COMMAND",
+                       "a command that succeeds if your application is served", VALUE_COMMAND,
+                       OWN(request), .is_option = true, .heading = HEADING_APP,
                        .refusal = APP_IN_FILE },
     [ROW(EVERY)] = { "every", "DUR",
                      "the period of a scheduled job; with a group `job`, each period must have one",
@@ -247,8 +248,10 @@ static void restore_service_settings(struct settings *settings) {
 /* A trace lacks the application's command, without which its pattern would be the nodes'. */
 static void leave_out_unknown_app(struct settings *settings) {
     struct system_setup *setup = system_setup(settings);
-    if (setup->has_app && setup->app[0] == '\0') {
+    if (setup->has_app && setup_count_app_commands(setup) == 0) {
         setup->works[0] = '\0';
+        setup->begins[0] = '\0';
+        setup->ends[0] = '\0';
         setup->idle_us = 0;
     }
 }

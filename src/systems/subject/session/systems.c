@@ -251,7 +251,8 @@ static enum err choose_clients(const struct system_file *file, struct settings *
 static enum err choose_app(struct settings *settings, struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
     const bool has_request = setup->request[0] != '\0', has_works = setup->works[0] != '\0';
-    setup->has_app = setup->app[0] != '\0';
+    setup->app_count = setup_count_app_commands(setup);
+    setup->has_app = setup->app_count > 0;
     if (setup->begins[0] != '\0' || setup->ends[0] != '\0')
         return err_describe(info, ERR_USAGE,
                             setup->has_app

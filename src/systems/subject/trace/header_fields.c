@@ -51,6 +51,7 @@ const struct json_field system_setup_fields[] = {
     FIELD("remedy_app_errors", TEXT, remedy[REMEDY_APP_ERRORS], SET),
     FIELD("remedy_no_proxy", TEXT, remedy[REMEDY_NO_PROXY], SET),
     FIELD("app", BOOL, has_app, SET),
+    RANGE("app_count", app_count, 0, APP_PROCESSES_MAX, SET),
     FIELD("works", TEXT, works, SET),
     FIELD("begins", TEXT, begins, SET),
     FIELD("ends", TEXT, ends, SET),

@@ -16,8 +16,15 @@ bool programs_are_service(const struct programs *programs) {
 bool programs_print_work(const struct programs *programs) {
     const struct system_setup *setup = programs_setup(programs);
     const bool has_pattern = setup->works[0] != '\0' || setup->begins[0] != '\0';
-    const bool has_app = setup->has_app || setup->app[0] != '\0' || setup->request[0] != '\0';
+    const bool has_app = setup->has_app || setup->app[0][0] != '\0' || setup->request[0] != '\0';
     return has_pattern && !has_app;
+}
+
+uint8_t setup_count_app_commands(const struct system_setup *setup) {
+    uint8_t count = 0;
+    while (count < APP_PROCESSES_MAX && setup->app[count][0] != '\0')
+        count++;
+    return count;
 }
 
 bool header_is_own_system(const struct trace_header *header) {
@@ -77,7 +84,7 @@ struct resources header_cost(const struct trace_header *header) {
     struct resources total = { 0 };
 
     resources_add(&total, setup->node_cost, known);
-    resources_add(&total, assumed, header->elect.nodes - known + setup->has_app);
+    resources_add(&total, assumed, header->elect.nodes - known + setup->app_count);
     return total;
 }
 
