@@ -9,6 +9,7 @@ For each kind of file:
 A file that another one includes goes wherever that one goes.
 """
 
+import re
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
@@ -95,6 +96,7 @@ class Assignment:
         self._kind_of = {file.path: self._recognize(file) for file in self._files}
         self._of_node: list[dict[FileKind, list[ConfigFile]]] = []
         self._identities: list[dict[str, str]] = []
+        self._addresses: list[dict[str, str]] = []
         self._included_paths: set[str] = set()
         self._copies: dict[tuple[ConfigFile, ...], ConfigFile] = {}
         self._answers: dict[tuple[object, ConfigFile], Any] = {}
@@ -113,6 +115,7 @@ class Assignment:
         self._read_members(dict.fromkeys(file for own in roots for file in own))
         for node, own in enumerate(roots):
             self._identities.append({})
+            self._addresses.append({})
             self._of_node.append({kind: self._choose(kind, own, node) for kind in kinds})
 
     # ---- for systems ----
@@ -157,6 +160,12 @@ class Assignment:
         owners = zip(NODES, self._identities, strict=False)
         return next((name for name, own in owners if value and own.get(setting) == value), node)
 
+    def names_of(self, node: str) -> set[str]:
+        """Returns the names and hosts that a node has in its own files and in the member list."""
+        index = self._index(node)
+        values = *self._identities[index].values(), *self._addresses[index].values()
+        return {*re.findall(r"[\w.-]+", " ".join([*values, *self.member(node).names]))}
+
     # ---- for the description ----
 
     def nodes_by_file(self) -> dict[str, list[int]]:
@@ -194,6 +203,7 @@ class Assignment:
     def _recognize(self, file: ConfigFile) -> FileKind | None:
         if foreign.is_deployment(file):
             return None
+        foreign.reject_pooler(file)
         file.reject_template()
         return next((kind for kind in self._kinds if kind.matches(file)), None)
 
@@ -317,4 +327,5 @@ class Assignment:
 
         for file in *own, *scoped:
             self._identities[node] |= _with_values(self._ask(kind.identity, file))
+            self._addresses[node] |= _with_values(self._ask(kind.address, file))
         return layers + scoped

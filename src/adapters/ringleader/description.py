@@ -11,6 +11,7 @@ import textwrap
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING
 
+from ringleader.formats import haproxy
 from ringleader.library import Library
 from ringleader.node import LETTERS
 
@@ -18,6 +19,7 @@ if TYPE_CHECKING:
     from ringleader.system import System
 
 _WIDTH = 100
+_MOST_PORTS = 16  # in the line `# ports:`
 _LONGEST_FAILOVER_S = 3600
 _UPGRADE_ACTIONS = ("upgrade", "downgrade")
 _PROXY_ADVICE = "A program that knows one host needs a proxy (--set kinds=D=proxy)."
@@ -116,12 +118,35 @@ def _config_lines(system: System) -> Iterator[tuple[str, object]]:
     for name, nodes in config.equal_identities():
         yield "same-identity", f"{_letters(nodes)}\t{name}"
 
-    for file in system.config_files:
+    proxy_files = []
+    if proxy := system.user_proxy:
+        proxy.preview()
+        yield "proxy-port", proxy.port
+        yield "proxy-servers", max(len(one.members) for one in proxy.configs)
+        proxy_files = [one.file for one in proxy.configs]
+    for file in proxy_files:
+        yield "proxy-file", f"{_letters(file.nodes)}\t{file.name}"
+
+    for file in *system.config_files, *proxy_files:
         for secret in file.secrets:
             yield "secret", secret
         for change in file.changes:
             key = "replaced" if change.is_replaced else "left-out"
             yield key, f"{change.reason.value}\t{file.name}\t{change.name}"
+
+
+def _ports(system: System) -> str:
+    """An application's localhost leads to these ports, so they include those of its proxy."""
+    ports = dict(system.ports)
+    if system.user_proxy and system.proxy:
+        for config in system.user_proxy.configs:
+            for port in config.cluster_ports()[: _MOST_PORTS - len(ports)]:
+                ports[port] = system.ports.get(system.proxy.port, "proxy")
+    return " ".join(f"{port}={name}" for port, name in ports.items())
+
+
+def _file_kinds(system: System, has_proxy: bool) -> list[str]:
+    return [kind.name for kind in system.config_kinds] + [haproxy.NAME] * has_proxy
 
 
 def _cluster_lines(system: System) -> dict[str, object]:
@@ -135,7 +160,7 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "system": system.title,
         "interpreter": sys.executable,
         "install": system.install,
-        "config": " ".join(kind.name for kind in system.config_kinds),
+        "config": " ".join(_file_kinds(system, bool(system.user_proxy) and not system.config_files)),
         "check-options": True,
         "settings": True,
         "nodes": system.nodes,
@@ -154,7 +179,7 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "overlap": system.overlap_s and _duration(system.overlap_s),
         "timeouts": not system.has_short_timeouts and "default",
         "cost": system.cost,
-        "ports": " ".join(f"{port}={name}" for port, name in system.ports.items()),
+        "ports": _ports(system),
         "server": system.server_pattern,
         "manager": system.manager_pattern,
         "stop-server": system.stop_signal,
@@ -227,7 +252,7 @@ def help_text(system: System) -> str:
     driver = system.driver if isinstance(system.driver, str) else system.driver.title
     facts = {
         "install": system.install,
-        "--config": ", ".join(kind.name for kind in system.config_kinds),
+        "--config": ", ".join(_file_kinds(system, bool(system.proxy))),
         "--app gets": " ".join({**system.variables(), **system.cluster_variables()}),
         "--set kinds": ", ".join(_kinds(system)),
         "our client": driver and f"{driver}, with a timeout of {system.client_timeout_s:g} s",

@@ -48,6 +48,14 @@ _OTHERS = (
     _Format("Helm values or other YAML", r"^[\w.-]+:\s*\n\s+[\w.-]+:", _KUBECTL),
 )
 
+_POOLERS = {
+    "PgBouncer": r"^\[(pgbouncer|databases)]",
+    "Pgpool-II": r"^backend_hostname0\b",
+    "ProxySQL": r"^(admin|mysql)_variables\s*=",
+    "MaxScale": r"^\[maxscale]",
+    "MySQL Router": r"^\[routing[]:]",
+}
+
 
 def _format_of(file: ConfigFile, formats: tuple[_Format, ...]) -> _Format | None:
     return next((one for one in formats if re.search(one.pattern, file.text, re.MULTILINE)), None)
@@ -55,6 +63,16 @@ def _format_of(file: ConfigFile, formats: tuple[_Format, ...]) -> _Format | None
 
 def is_deployment(file: ConfigFile) -> bool:
     return bool(_format_of(file, _DEPLOYMENTS))
+
+
+def reject_pooler(file: ConfigFile) -> None:
+    """Raises UsageError for the file of a proxy that no node can run."""
+    for title, pattern in _POOLERS.items():
+        if re.search(pattern, file.text, re.MULTILINE):
+            raise file.error(
+                f"this looks like a file of {title}, and a proxy node runs only HAProxy. Run "
+                f"{title} as an --app beside your application (ringleader help proxies)"
+            )
 
 
 def rejection(file: ConfigFile, sources: Mapping[str, str]) -> UsageError:

@@ -1,18 +1,59 @@
-"""HAProxy, which runs on the nodes of the kind `proxy`."""
+"""HAProxy, which runs on the nodes of the kind `proxy`: with our file, or with the user's."""
 
+import csv
+import re
 import shutil
-from collections.abc import Sequence
+import socket
+import subprocess
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from ringleader.errors import UsageError
+from ringleader.config import ConfigFile
+from ringleader.errors import UsageError, attempt, wait_until
+from ringleader.formats import haproxy
+from ringleader.formats.haproxy import HaproxyConfig, Line
 from ringleader.membership import began_as, begin_as
-from ringleader.node import MEMBERS, NODE, OUTSIDE, RUN_DIR, SHORT, write_lines
-from ringleader.process import Server
+from ringleader.node import (
+    LETTERS,
+    MEMBERS,
+    NODE,
+    NODES,
+    OUTSIDE,
+    RUN_DIR,
+    SHARED_DIR,
+    SHORT,
+    WAS_READY,
+    Mark,
+    address_of,
+    write_lines,
+)
+from ringleader.process import Process, Server, output
+
+_FILE = RUN_DIR / haproxy.NAME
+_SOCKET = RUN_DIR / "haproxy.sock"
+# The user's `maxconn` may exceed our limit on open files.
+_GLOBAL = ("global", "no strict-limits", "nbthread 1", f"stats socket {_SOCKET}")
+_CHECK_MARGIN_S = 15
 
 
 def http_check(path: str) -> list[str]:
     return [f"option httpchk HEAD {path}", "http-check expect status 200"]
+
+
+def _require_haproxy() -> None:
+    if not shutil.which("haproxy"):
+        raise UsageError("HAProxy is not installed: sudo apt install haproxy")
+
+
+def _server(*options: str, on_start: Callable[[Process], object] | None = None) -> Server:
+    command = ["haproxy", "-db", "-f", str(_FILE), *options]
+    return Server(command, restart="always", refusal=r"\[ALERT\][^:]*: (.+)", on_start=on_start)
+
+
+def _listens(port: int) -> bool:
+    """It looks for the socket, because a connection would reach a member."""
+    return f":{port:04X} 00000000:0000 0A" in Path("/proc/net/tcp").read_text()
 
 
 @dataclass(frozen=True)
@@ -23,18 +64,19 @@ class Proxy:
     check: Sequence[str] = ()  # lines of haproxy.cfg; without any, connecting is enough
     check_port: int | None = None  # if that is not the port
     mode: str = "tcp"
+    # For the user's file: a regular expression for a check that marks a backend as this system's,
+    # whatever the ports of its servers are.
+    check_pattern: str = ""
+    sentinel_port: int | None = None
 
     def run(self) -> int:
-        if not shutil.which("haproxy"):
-            raise UsageError("HAProxy is not installed: sudo apt install haproxy")
+        _require_haproxy()
         begin_as("proxy")
 
-        path = RUN_DIR / "haproxy.cfg"
         check = f"check port {self.check_port or self.port} inter {500 if SHORT else 2000}"
         lines = [
-            "global",
+            *_GLOBAL,
             "maxconn 200",
-            "nbthread 1",
             "listen members",
             f"bind :{self.port}",
             f"mode {self.mode}",
@@ -47,12 +89,153 @@ class Proxy:
             f"default-server {check} fall 3 rise 2 on-marked-down shutdown-sessions",
             *(f"server {node} {node}:{self.port}" for node in MEMBERS),
         ]
-        write_lines(path, lines)
-        return Server(["haproxy", "-db", "-f", path], restart="always").run()
+        write_lines(_FILE, lines)
+        return _server().run()
 
     def listens(self) -> bool:
-        """It looks for the socket, because a connection would reach a member."""
-        return f":{self.port:04X} 00000000:0000 0A" in Path("/proc/net/tcp").read_text()
+        return _listens(self.port)
+
+    def is_ready(self) -> bool:
+        return self.listens()
+
+
+class UserProxy:
+    """Runs the files of --config that are a haproxy.cfg, in place of a system's Proxy.
+
+    `names_of` returns the names and hosts by which the user's other files know a node. The
+    constructor raises UsageError."""
+
+    def __init__(
+        self,
+        files: Sequence[ConfigFile],
+        proxy: Proxy,
+        ports: Collection[int],
+        names_of: Callable[[str], Collection[str]],
+    ) -> None:
+        others = [*ports, proxy.check_port or 0]
+        target = haproxy.Target(
+            proxy.port, proxy.check_port, proxy.check_pattern, proxy.sentinel_port, others
+        )
+        self.configs = [HaproxyConfig(file, target) for file in files]
+        self.port = self.configs[0].port
+        self._names_of = names_of
+
+        scopes = [node for file in files for node in file.nodes or [-1]]
+        if len(scopes) > len(set(scopes)):
+            raise UsageError(
+                f"a proxy runs one {haproxy.NAME}. Join the parts of one with cat, or give each "
+                "proxy its own, as in --config D:FILE --config E:FILE"
+            )
+        for config in self.configs:
+            if config.port != self.port:
+                problem = f"it takes writes on port {config.port}, and another on {self.port}"
+                raise config.file.error(problem)
+
+    @property
+    def _config(self) -> HaproxyConfig:
+        """That of this node."""
+        own = (one for one in self.configs if NODES.index(NODE) in one.file.nodes)
+        return next(own, None) or next(one for one in self.configs if not one.file.nodes)
+
+    def preview(self) -> list[list[Line]]:
+        """Returns each file as it would run on any cluster, and records its changes."""
+        members = {f"127.0.1.{number}": () for number in range(len(LETTERS))}
+        return [config.render(members, ()) for config in self.configs]
+
+    def validate(self) -> None:
+        """Raises UsageError with HAProxy's message if that rejects a file. It needs no node."""
+        _require_haproxy()
+        for config, lines in zip(self.configs, self.preview(), strict=True):
+            done = subprocess.run(
+                ["haproxy", "-c", "-f", "/dev/stdin"],
+                input="".join(f"{line}\n" for line in _text_of(lines)),
+                capture_output=True,
+                text=True,
+                errors="surrogateescape",
+            )
+            if done.returncode != 0:
+                raise _rejection(config.file, lines, done.stderr)
+
+    def run(self) -> int:
+        write_lines(_port_file(NODE), [self.port])
+        begin_as("proxy")
+        members = {address_of(node): {node, *self._names_of(node)} for node in MEMBERS}
+        monitors = [address_of(node) for node in began_as("monitor")]
+        write_lines(_FILE, _text_of(self._config.render(members, monitors)))
+        # Without a limit, HAProxy reserves memory for as many files as the machine allows.
+        limit = [] if self._config.has_global("maxconn") else ["-n", "2000"]
+        return _server(*limit, on_start=self._require_passing_check).run()
+
+    def listens(self) -> bool:
+        return _listens(self.port)
+
+    def is_ready(self) -> bool:
+        """HAProxy takes each server for healthy until its first check. A client that connected so
+        early could stay with a replica, which has nothing to do with a failover."""
+        is_checked = not any(one["check_status"].endswith("INI") for one in _statistics())
+        return is_checked and any(one["status"] in ("UP", "no check") for one in self._servers())
+
+    def _servers(self) -> list[dict[str, str]]:
+        """Returns the statistics of the servers that can get the writes."""
+        return [one for one in _statistics() if one["# pxname"] in self._config.entry_backends]
+
+    def _require_passing_check(self, process: Process) -> None:
+        """Raises UsageError if the checks fail on all servers of a cluster that has formed."""
+
+        def passes() -> bool:
+            return any(re.search(r"OK|^$", one["check_status"]) for one in self._servers())
+
+        def is_over() -> bool:
+            return process.poll() is not None or bool(WAS_READY)
+
+        wait_until(lambda: is_over() or all(Mark(f"ready-{node}") for node in MEMBERS))
+        timeout_s = 2 * self._config.longest_interval_s() + _CHECK_MARGIN_S
+        if wait_until(lambda: is_over() or passes(), timeout_s):
+            return
+
+        results = (f"{one['svname']}: {one['last_chk']}" for one in attempt(self._servers) or ())
+        problem = f"the cluster is up, but no server passes its check ({next(results, 'none')})"
+        process.kill()
+        process.wait()
+        raise self._config.file.error(problem)
+
+
+def _statistics() -> list[dict[str, str]]:
+    """Asks the running HAProxy about each server that is not disabled."""
+    with socket.socket(socket.AF_UNIX) as control:
+        control.settimeout(5)
+        control.connect(str(_SOCKET))
+        control.sendall(b"show stat -1 4 -1\n")
+        rows = csv.DictReader(control.makefile(errors="replace"), restval="")
+        return [row for row in rows if not row["status"].startswith("MAINT")]
+
+
+def _text_of(lines: Sequence[Line]) -> list[str]:
+    return [*_GLOBAL, *(" ".join(line.words) for line in lines)]
+
+
+def _rejection(file: ConfigFile, lines: Sequence[Line], errors: str) -> UsageError:
+    """Returns HAProxy's first complaint, with the line numbers of the user's file."""
+    numbers = dict(enumerate((line.number for line in lines), len(_GLOBAL) + 1))
+    alert = re.search(r"\[ALERT\].*? : (?:config : )?(?:parsing )?(.+)", errors)
+    message = re.sub(
+        r"/dev/stdin(?::(\d+))?",
+        lambda place: f"line {numbers.get(int(place[1]), 1)}" if place[1] else file.name,
+        alert[1] if alert else "it gives no reason",
+    )
+    version = re.search(r"version ([\d.]+)", output("haproxy", "-v"))
+    message = re.sub(r"^\[(line \d+)\] ?:", r"\1:", message)
+    return file.error(f"HAProxy {version[1] if version else ''} rejects it: {message}")
+
+
+def _port_file(node: str) -> Path:
+    return SHARED_DIR / f"proxy-port-{node}"
+
+
+def port_of(host: str, usual: int) -> int:
+    """Returns the port for a client of this host, which is another if the user's proxy says so."""
+    is_proxy = host in NODES and host not in MEMBERS
+    return int(attempt(_port_file(host).read_text) or usual) if is_proxy else usual
 
 
 def proxies() -> list[str]:

@@ -10,14 +10,15 @@ from typing import Any, NoReturn, TypeVar
 from ringleader import verbs
 from ringleader.assignment import Assignment, FileKind
 from ringleader.client import Client
-from ringleader.config import Reason, read_files, secrets_in
+from ringleader.config import ConfigFile, Reason, read_files, secrets_in
 from ringleader.errors import Refused, UsageError, wait_until
+from ringleader.formats import haproxy
 from ringleader.library import Library
 from ringleader.node import NODE
 from ringleader.options import Option, parse_words
 from ringleader.process import has_exited, start_again
 from ringleader.programs import UPGRADED, find_folders, holds, put_on_path
-from ringleader.proxy import Proxy
+from ringleader.proxy import Proxy, UserProxy
 
 Action = TypeVar("Action", bound=Callable[..., str])
 
@@ -103,7 +104,7 @@ class System(ABC):
     minimum_nodes = 2
     store_nodes = ""  # the sizes that it can have as a store, the usual first: "1 3 5" or "1+"
     kinds: Sequence[str] = ()  # of nodes that are no members: witness, monitor or arbiter
-    proxy: Proxy | None = None  # what a node of the kind `proxy` runs
+    proxy: Proxy | None = None  # what a node of the kind `proxy` runs, unless the user gives a file
     voters: Sequence[str] = ()  # if not all nodes vote
     has_many_leaders = False
     quorum_kind = "majority"  # whose consent a leader needs; or "store", or "none"
@@ -150,8 +151,11 @@ class System(ABC):
             for option in self.options()
             if option.name in self.overrides
         }
-        self.config_files = read_files(self.run_commands)
+        files = read_files(self.run_commands)
+        proxy_files = list(filter(haproxy.matches, files))
+        self.config_files = [file for file in files if file not in proxy_files]
         self.config = Assignment(self.config_files, self.config_kinds)
+        self.user_proxy = self._read_proxy(proxy_files) if proxy_files else None
         self.in_force: Mapping[str, object] = {}  # see failover_s()
 
         self._old_folders, self._new_folders = (
@@ -161,6 +165,18 @@ class System(ABC):
             for option in ("programs", "upgrade-to")
         )
         self.use_programs(upgraded=bool(UPGRADED))
+
+    def _read_proxy(self, files: Sequence[ConfigFile]) -> UserProxy:
+        if not self.proxy:
+            raise files[0].error(
+                f"this is a {haproxy.NAME}, but {self.title} cannot have a proxy node. Run HAProxy "
+                "as an --app beside your application (ringleader help proxies)"
+            )
+        return UserProxy(files, self.proxy, self.ports, self.config.names_of)
+
+    def entry_port(self, usual: int) -> int:
+        """Returns the port of {host} in variables(): the one that the user's proxy binds, if any."""
+        return self.user_proxy.port if self.user_proxy else usual
 
     def use_programs(self, upgraded: bool) -> None:
         """Sets `program_folders` to those of `programs`, after those of `upgrade-to` if upgraded.

@@ -135,6 +135,8 @@ def print_version(system: System) -> None:
             raise Failed(f"{library.title} is missing")
 
     versions = [system.version()]
+    if system.user_proxy:
+        system.user_proxy.validate()
     if system.upgrade_to:
         system.use_programs(upgraded=True)
         try:
@@ -188,9 +190,9 @@ def verbs_of(system: System) -> dict[str, Callable[[], int | None]]:
         "server": system.restart_server,
         "manager": system.restart_manager,
     }
-    if KIND == "proxy" and (proxy := system.proxy):
+    if KIND == "proxy" and (proxy := system.user_proxy or system.proxy):
         verbs["start"] = proxy.run
-        verbs["state"] = lambda: report_roles(lambda: proxy.listens() and "proxy", proxy.listens)
+        verbs["state"] = lambda: report_roles(lambda: proxy.listens() and "proxy", proxy.is_ready)
         verbs["settings"] = lambda: None
         del verbs["server"], verbs["manager"]
     return verbs

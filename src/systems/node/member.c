@@ -867,6 +867,7 @@ void member_main(void) {
         inside_fail("", info.text);
     if (getenv(FENCE_SOCKET_VARIABLE) != NULL && !fence_socket_open(&self.fencing))
         inside_fail("cannot open the socket for fencing: ", strerror(errno));
+    (void)sandbox_allow_low_ports(); /* if this fails, a server that needs one says so */
     if (self.is_app)
         prepare_app(&self);
     else

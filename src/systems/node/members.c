@@ -20,6 +20,7 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
+#include "core/trace/kinds.h"
 #include "runtime/program/host.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/process.h"
@@ -237,9 +238,10 @@ static enum err refuse_start(const struct members *self, uint8_t id, struct err_
     process_last_words(process, &words);
     if (self->setup->config_paths[0] != '\0' && status < SHELL_SIGNAL && words.length > 0) {
         /* Which node ends first is chance, and would make one error look like several. */
-        text_addf(&text, "%s does not start with this configuration: %s", self->setup->system,
-                  words.data);
-        text_add(&text, self->config.is_users_file ? "" : OTHER_RELEASE_HINT);
+        const bool is_proxy = set_has(self->host->header.programs.kinds.declared[KIND_PROXY], id);
+        text_addf(&text, "%s does not start with this configuration: %s",
+                  is_proxy ? "the proxy" : self->setup->system, words.data);
+        text_add(&text, self->config.is_users_file || is_proxy ? "" : OTHER_RELEASE_HINT);
         return ERR_USAGE;
     }
 

@@ -334,6 +334,10 @@ bool sandbox_set_interface(int packets, uint8_t node, uint8_t nodes, bool is_up)
     return good;
 }
 
+bool sandbox_allow_low_ports(void) {
+    return write_file("/proc/sys/net/ipv4/ip_unprivileged_port_start", "0");
+}
+
 /* ---- the store at localhost ----------------------------------------------------------------
  *
  * A proxy would acknowledge packets that a partition loses, and so hide the waiting of TCP.

@@ -51,6 +51,8 @@ const char *sandbox_advice(void);
 /* For that first process, after mounts_make(): sets the host name and /etc/hosts by the value of
  * --names.  False: errno. */
 bool sandbox_name_hosts(uint8_t node, uint8_t nodes, const char *names);
+/* Lets any user of the sandbox listen on any port, as a proxy does on 80 or 443.  False: errno. */
+bool sandbox_allow_low_ports(void);
 /* For a node of a store: lets it take packets that copies send to 127.0.0.1.  This and the next
  * come after sandbox_name_hosts().  False: errno. */
 bool sandbox_allow_localhost(void);

@@ -34,6 +34,11 @@ struct config_assignment {
     char same_identity[256];         /* node lines: each unique setting that is equal on them */
     char listed[128];                /* node lines: each kind in the member list, if there is one */
     uint8_t nodes;                   /* how many the files describe; 0: they do not say */
+
+    /* Of the user's haproxy.cfg. */
+    uint16_t proxy_port;   /* on which it takes writes; 0: there is no such file */
+    uint8_t proxy_servers; /* how many members it names; 0: it does not say */
+    bool is_only_proxy;    /* no file is for the system's own servers */
 };
 
 /* ---- changes, which are known before the run ---- */

@@ -172,6 +172,8 @@ struct resources header_cost(const struct trace_header *header);
 
 /* Can lost writes fail the run? */
 bool header_limits_losses(const struct trace_header *header);
+/* Does a file of --config configure the system's own servers, and not just its proxy? */
+bool setup_has_server_config(const struct system_setup *setup);
 /* Returns "short timeouts", "default timeouts", or words that say that --config has set them. */
 const char *setup_timeouts_words(const struct system_setup *setup);
 /* "the downtime was measured with redis-py 4.3.4 and a timeout of 1.0 s"; nothing if the client is

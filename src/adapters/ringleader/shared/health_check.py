@@ -24,6 +24,8 @@ def serve_health_check(takes_clients: Callable[[], bool]) -> None:
             self.send_response_only(status)
             self.end_headers()
 
+        do_GET = do_OPTIONS = do_HEAD  # noqa: N815
+
     if began_as("proxy"):
         server = ThreadingHTTPServer((NODE, CHECK_PORT), Handler)
         threading.Thread(target=server.serve_forever, daemon=True).start()

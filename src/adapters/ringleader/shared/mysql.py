@@ -20,7 +20,7 @@ from ringleader.node import NODE, NODE_DIR, RUN_DIR, write_lines
 from ringleader.options import picked
 from ringleader.process import output, raise_refusal, require
 from ringleader.programs import find_chosen
-from ringleader.proxy import Proxy, http_check
+from ringleader.proxy import Proxy, http_check, port_of
 from ringleader.shared.health_check import CHECK_PORT
 
 pymysql = Library("pymysql", errors=("Error",), title="PyMySQL")
@@ -71,6 +71,7 @@ class Session:
         self._node = ""
         self._connection = pymysql.connect(
             host=host,
+            port=port_of(host, PORT),
             user="root",
             autocommit=True,
             connect_timeout=1,
@@ -209,13 +210,14 @@ class MysqlServers(System):
             )
 
     def variables(self) -> Mapping[str, str]:
-        url = f"mysql://root@{{host}}:{PORT}/{DATABASE}"
+        port = self.entry_port(PORT)
+        url = f"mysql://root@{{host}}:{port}/{DATABASE}"
         return {
             "DATABASE_URL": url,
             "MYSQL_URL": url,
             "MYSQL_HOST": "{host}",
-            "MYSQL_PORT": str(PORT),
-            "MYSQL_TCP_PORT": str(PORT),
+            "MYSQL_PORT": str(port),
+            "MYSQL_TCP_PORT": str(port),
             "MYSQL_USER": "root",
             "MYSQL_DATABASE": DATABASE,
         }
@@ -289,7 +291,7 @@ class MysqlServers(System):
 class MysqlCluster(MysqlServers):
     """Servers that join their cluster by themselves. start() has to call serve_health_check()."""
 
-    proxy = Proxy(PORT, http_check("/"), CHECK_PORT)
+    proxy = Proxy(PORT, http_check("/"), CHECK_PORT, check_pattern="mysql-check")
     spare = spare_option()
 
     @abstractmethod

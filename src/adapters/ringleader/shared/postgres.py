@@ -31,7 +31,7 @@ from ringleader.node import (
 )
 from ringleader.options import picked
 from ringleader.process import Server, not_root, output, raise_refusal
-from ringleader.proxy import proxies
+from ringleader.proxy import port_of, proxies
 
 psycopg2 = Library("psycopg2", errors=("Error",))
 
@@ -46,6 +46,9 @@ REFUSAL = (  # without the value of a setting
     r"|FATAL:  (?!the database system|terminating)(.+)"
 )
 REPORTED_PARAMETERS = ("synchronous_commit", "synchronous_standby_names", "fsync")
+
+# What marks a backend of the user's haproxy.cfg as PostgreSQL's; 6432 is the port of PgBouncer.
+PROXY_CHECK = r"pgsql-check|:6432\b|(httpchk|uri) .*/(primary|master|leader|read-|replica)"
 
 TABLE = "ringleader.writes"
 SCHEMA = f"""create schema ringleader;
@@ -67,8 +70,9 @@ class Session:
         self, host: str, timeout_s: float = 2, user: str = "postgres", database: str = "postgres"
     ) -> None:
         self._timeout_s = timeout_s
+        port = port_of(host, PORT)
         self._connection = psycopg2.connect(
-            host=host, port=PORT, dbname=database, user=user, sslmode="disable", async_=True
+            host=host, port=port, dbname=database, user=user, sslmode="disable", async_=True
         )
         self._wait(timeout_s / 2)
 
@@ -245,16 +249,17 @@ class PostgresServers(System):
         return f"postgresql://{self.superuser}{password}@{hosts}/postgres"
 
     def variables(self) -> Mapping[str, str]:
+        port = self.entry_port(PORT)
         return {
-            "DATABASE_URL": self._url(f"{{host}}:{PORT}"),
+            "DATABASE_URL": self._url(f"{{host}}:{port}"),
             "PGHOST": "{host}",
-            "PGPORT": str(PORT),
+            "PGPORT": str(port),
             "PGUSER": self.superuser,
             **({"PGPASSWORD": self.password} if self.password else {}),
             "PGDATABASE": "postgres",
             "PGSSLMODE": "disable",
             "POSTGRES_HOST": "{host}",
-            "POSTGRES_PORT": str(PORT),
+            "POSTGRES_PORT": str(port),
         }
 
     # ---- a server that no manager starts ----

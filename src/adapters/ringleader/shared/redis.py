@@ -22,6 +22,7 @@ from ringleader.formats.redis import (
 from ringleader.node import NODE, NODES, RUN_DIR, SHORT, WAS_READY, write_lines
 from ringleader.options import picked
 from ringleader.process import output
+from ringleader.proxy import port_of
 
 redis = Library("redis", errors=("RedisError",), title="redis-py")
 
@@ -133,11 +134,12 @@ class RedisServers(System):
     def variables(self) -> Mapping[str, str]:
         password = value_of(self.theirs, "requirepass")
         login = f":{quote(password, safe='')}@" if password else ""
+        port = self.entry_port(PORT)
         values = {
-            "URL": f"redis://{login}{{host}}:{PORT}",
+            "URL": f"redis://{login}{{host}}:{port}",
             "HOST": "{host}",
-            "PORT": str(PORT),
-            "ADDR": f"{{host}}:{PORT}",
+            "PORT": str(port),
+            "ADDR": f"{{host}}:{port}",
             "PASSWORD": password,
         }
         return {
@@ -228,7 +230,8 @@ class RedisServers(System):
     def connect(self, host: str) -> RedisConnection:
         """A pool would silently connect again, and behind a proxy to another node."""
         options = self.driver_options(self.client_timeout_s)
-        return RedisConnection(redis.Redis(host, PORT, single_connection_client=True, **options))
+        port = port_of(host, PORT)
+        return RedisConnection(redis.Redis(host, port, single_connection_client=True, **options))
 
     def master_role(self) -> str:
         try:

@@ -65,6 +65,7 @@ from ringleader.shared.postgres import (
     APPLY_DELAY,
     DATA,
     PORT,
+    PROXY_CHECK,
     REFUSAL,
     SCHEMA,
     PostgresCluster,
@@ -215,7 +216,7 @@ class Patroni(PostgresCluster):
     manager_pattern = "patroni patroni.yml"
     has_fencing = True
     procedures = {"wipe": "replace-etcd"}
-    proxy = Proxy(PORT, http_check("/primary"), API_PORT)
+    proxy = Proxy(PORT, http_check("/primary"), API_PORT, check_pattern=PROXY_CHECK)
     cost = Cost(millicores=95, memory_mib=120, disk_mib=150)
     remedies = replace(
         PostgresCluster.remedies,

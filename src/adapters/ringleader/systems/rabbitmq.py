@@ -43,7 +43,7 @@ from ringleader.node import (
 )
 from ringleader.options import picked
 from ringleader.process import Server, output, require, server_pid, start_again, stop_server
-from ringleader.proxy import Proxy, proxies
+from ringleader.proxy import Proxy, port_of, proxies
 
 pika = Library("pika", errors=("exceptions.AMQPError",))
 
@@ -212,20 +212,21 @@ class RabbitMQ(System):
         poll_ms = {**self.conf, **self.in_force}.get(POLL_INTERVAL, 5000)
         return 2 * seconds(poll_ms, unit_s=0.001) + 2
 
-    def url(self, host: str) -> str:
+    def url(self, host: str, port: int) -> str:
         def part(name: str, default: str) -> str:
             return quote(self.conf.get(f"default_{name}", default).strip("'"), safe="")
 
         login = f"{part('user', 'guest')}:{part('pass', 'guest')}"
-        return f"amqp://{login}@{host}:{PORT}/{part('vhost', '/')}"
+        return f"amqp://{login}@{host}:{port}/{part('vhost', '/')}"
 
     def variables(self) -> Mapping[str, str]:
+        port = self.entry_port(PORT)
         return {
-            "AMQP_URL": self.url("{host}"),
-            "RABBITMQ_URL": self.url("{host}"),
+            "AMQP_URL": self.url("{host}", port),
+            "RABBITMQ_URL": self.url("{host}", port),
             "RABBITMQ_HOST": "{host}",
             "RABBITMQ_HOSTS": f"{{hosts:{PORT}}}",
-            "RABBITMQ_PORT": str(PORT),
+            "RABBITMQ_PORT": str(port),
         }
 
     # ---- starting ----
@@ -271,7 +272,8 @@ class RabbitMQ(System):
         return Server(command, refusal=REFUSAL, popen={"env": self._environment()}).run()
 
     def channel(self, host: str) -> Any:
-        return pika.BlockingConnection(pika.URLParameters(self.url(host))).channel()
+        url = self.url(host, port_of(host, PORT))
+        return pika.BlockingConnection(pika.URLParameters(url)).channel()
 
     def _create_queue(self) -> None:
         """The first member does that, once all serve."""

@@ -141,6 +141,8 @@ class Redis(RedisServers):
             rf'tcp-check send "AUTH {USER} -\r\nINFO replication\r\n"',
             "tcp-check expect string role:master",
         ],
+        check_pattern=r"redis-check|send (ping|role|info replication)",
+        sentinel_port=SENTINEL_PORT,
     )
     cost = Cost(millicores=60, memory_mib=80, disk_mib=1)
     remedies = replace(
@@ -170,7 +172,9 @@ class Redis(RedisServers):
         if len({lines[0].words[0] for lines in self.sentinel_files}) > 1:
             raise UsageError("the files of the Sentinels begin with masters of different names")
 
-        name = self.sentinel_files[0][0].words[0] if self.sentinel_files else "mymaster"
+        proxy_configs = self.user_proxy.configs if self.user_proxy else []
+        names = [lines[0].words[0] for lines in self.sentinel_files]
+        name = next(filter(None, [*names, *(one.master_name() for one in proxy_configs), "mymaster"]))
         own_files = self.config.files(SENTINEL_FILE)
         ours = [Directive("sentinel monitor", f"{name} - - ''")]
         monitor, *self.their_sentinel = with_first_master(own_files) if own_files else ours
@@ -185,6 +189,16 @@ class Redis(RedisServers):
         self._sentinel_checked_s = time.monotonic()
         self._sentinel_waited_s = 0
         self._complete_login()
+        for config in proxy_configs:
+            config.ports_without_login = self._ports_without_login()
+
+    def _ports_without_login(self) -> set[int]:
+        """Returns those of the servers that have no file of the user's, and so no password."""
+        has_file = {
+            PORT: self.config.layers(SERVER_FILE) or self.is_restricted and self.theirs,
+            SENTINEL_PORT: self.sentinel_files,
+        }
+        return {port for port in has_file if not has_file[port]}
 
     def _complete_login(self) -> None:
         """If only one of the two files is the user's, makes ours fit its passwords."""

@@ -44,6 +44,7 @@ from ringleader.shared.postgres import (
     APPLY_DELAY,
     DATA,
     PORT,
+    PROXY_CHECK,
     PostgresCluster,
     Session,
     create_login,
@@ -178,7 +179,7 @@ class Repmgr(PostgresCluster):
     has_durable_terms = False  # two primaries can begin the same timeline
     ports = {PORT: "postgres", remote_shell.PORT: "shell"}
     manager_pattern = "--daemonize=false"
-    proxy = Proxy(PORT, http_check("/"), CHECK_PORT)
+    proxy = Proxy(PORT, http_check("/"), CHECK_PORT, check_pattern=PROXY_CHECK)
     preparations = {
         **dict.fromkeys(STOPPING_FAULTS, "disable-autostart"),
         "rolling-restart": "maintenance-on",

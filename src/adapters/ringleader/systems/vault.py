@@ -46,7 +46,7 @@ from ringleader.node import (
 from ringleader.options import picked, with_prefix
 from ringleader.process import RESTART_RULES, Process, Server, output, start_again, stop_server
 from ringleader.programs import find_folders
-from ringleader.proxy import Proxy, http_check, proxies
+from ringleader.proxy import Proxy, http_check, port_of, proxies
 from ringleader.shared import etcd
 from ringleader.shared.http import HttpError, ask_http
 
@@ -85,8 +85,8 @@ SERVER_DURATIONS = {  # with the unit in which the server reports each, in secon
 REFUSAL = r"(?m)^([Ee]rror .*?)(?: from /run/vault.json)?(?::\s+(.*(?:\n\t.*)*))?$"
 
 
-def url_of(host: str) -> str:
-    return f"http://{host}:{PORT}"
+def url_of(host: str, port: int = PORT) -> str:
+    return f"http://{host}:{port}"
 
 
 class Api:
@@ -103,9 +103,9 @@ class Api:
             "X-Vault-Request": "true",
             "X-Vault-No-Request-Forwarding": "true",
         }
-        path = f"/v1/{path}"
+        port, path = port_of(self.host, PORT), f"/v1/{path}"
         return ask_http(
-            self.host, PORT, path, body, method=method, headers=headers, timeout_s=self._timeout_s
+            self.host, port, path, body, method=method, headers=headers, timeout_s=self._timeout_s
         )
 
     def health(self) -> Any:
@@ -272,7 +272,7 @@ class Vault(System):
     program_names = ("vault", *STORAGE_PORTS)
     config_kinds = (SERVER_FILE,)
     kinds = ("witness",)
-    proxy = Proxy(PORT, http_check("/v1/sys/health"), mode="http")
+    proxy = Proxy(PORT, http_check("/v1/sys/health"), mode="http", check_pattern="/v1/sys/health")
     ports = {PORT: "http", CLUSTER_PORT: "tls", 8300: "consul", 8301: "gossip"} | {
         etcd.CLIENT_PORT: "grpc",
         etcd.PEER_PORT: "etcd",
@@ -354,7 +354,7 @@ class Vault(System):
         return 3.5 * (seconds(parameters.get("performance_multiplier")) or 5) + 2.5
 
     def variables(self) -> Mapping[str, str]:
-        return {"VAULT_ADDR": url_of("{host}"), "VAULT_TOKEN": APPLICATION_TOKEN}
+        return {"VAULT_ADDR": url_of("{host}", self.entry_port(PORT)), "VAULT_TOKEN": APPLICATION_TOKEN}
 
     # ---- starting ----
 

@@ -118,6 +118,15 @@ static void describe_mismatches(const struct trace_header *header, struct text *
         text_addf(out, "Your files describe %d node%s, but the test has %d.\n", assignment->nodes,
                   plural(assignment->nodes), count);
 
+    const uint8_t members =
+        set_count(set_minus(servers_of(header), kinds_non_members(&header->programs.kinds)));
+    if (assignment->proxy_servers > 0 && assignment->proxy_servers != members)
+        text_addf(out, "Your proxy has %d server%s, but the test has %d member%s, so %s.\n",
+                  assignment->proxy_servers, plural(assignment->proxy_servers), members,
+                  plural(members),
+                  assignment->proxy_servers > members ? "the other servers are disabled"
+                                                      : "it cannot reach them all");
+
     struct node_line line;
     for (const char *at = assignment->same_identity; node_lines_next(&at, &line);)
         text_addf(out,
@@ -139,12 +148,17 @@ static void describe_topology(const struct trace_header *header, struct text *ou
         }
         text_add_char(out, '\n');
     } else if (setup->assignment.files[0] != '\0' && !programs_are_service(&header->programs) &&
-               set_is_empty(kinds_declared(&header->programs.kinds))) {
+               set_is_empty(set_and(kinds_declared(&header->programs.kinds), servers_of(header))) &&
+               setup->assignment.proxy_servers == 0) {
         text_addf(out,
                   "No file has a member list, so the test has %d nodes and no arbiter or the like. "
                   "See -n and --set kinds.\n",
-                  header->elect.nodes);
+                  set_count(servers_of(header)));
     }
+
+    if (setup->assignment.proxy_port != 0)
+        text_addf(out, "Clients write through port %d of the proxy.\n",
+                  setup->assignment.proxy_port);
 }
 
 void configuration_describe_plan(const struct trace_header *header, struct text *out) {
@@ -426,6 +440,8 @@ static void write_config(const struct system_setup *setup, struct writer *out) {
     write_node_lines("same_identity", setup->assignment.same_identity, out);
     if (setup->assignment.nodes > 0)
         writer_put(out, "described_nodes", (uint32_t)setup->assignment.nodes);
+    if (setup->assignment.proxy_port != 0)
+        writer_put(out, "proxy_port", (uint32_t)setup->assignment.proxy_port);
     write_changes("replaced", setup->changes.lines[CHANGE_REPLACED], out);
     write_changes("left_out", setup->changes.lines[CHANGE_LEFT_OUT], out);
     if (setup->changes.unlisted > 0)

@@ -121,7 +121,7 @@ static void explain_settings(const struct system_setup *setup, const char *meani
     meaning[SETTING_IDLE] = "A longer time without being served was an outage of the application.";
 
     meaning[SETTING_TIMEOUTS] =
-        setup->config_paths[0] != '\0'
+        setup_has_server_config(setup)
             ? "This holds only for those that the configuration does not set."
         : text_equal(setup->timeouts, "short")
             ? "Long timeouts were shortened where possible, to make the test quick. With the "

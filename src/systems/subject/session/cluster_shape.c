@@ -2,7 +2,8 @@
  *
  * The line "# kinds: witness D=monitor" of a system's file lists the kinds that the file supports.
  * Where it names a node, too, that is the default of the setting.  The line
- * "# config-nodes: 5" has the number of nodes that the files of --config describe. */
+ * "# config-nodes: 5" has the number of nodes that the files of --config describe.
+ * "# proxy-file: LETTERS\tNAME" is a haproxy.cfg for those nodes, or else for all proxies. */
 #include "systems/subject/session/cluster_shape.h"
 
 #include <string.h>
@@ -108,16 +109,84 @@ static bool has_chosen_count(const struct settings *settings) {
            node_names_listed(settings->programs.names) > 0;
 }
 
+/* Leaves *out as it is if the file has no such line. */
+static enum err read_number(const struct system_file *file, const char *key, int64_t *out,
+                            struct err_info *info) {
+    const struct head_value value = system_file_value(file, key);
+    if (value.data[0] == '\0' || (text_parse_int(value.data, strlen(value.data), out) && *out >= 0))
+        return ERR_NONE;
+
+    return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: expected a number",
+                        system_file_value(file, "system").data, key, value.data);
+}
+
 enum err cluster_shape_read_listed(const struct system_file *file, struct system_setup *setup,
                                    struct err_info *info) {
-    const struct head_value value = system_file_value(file, "config-nodes");
-    int64_t count = 0;
-    if (value.data[0] != '\0' &&
-        (!text_parse_int(value.data, strlen(value.data), &count) || count < 0))
-        return err_describe(info, ERR_USAGE, "%s: `# config-nodes: %s`: expected a number",
-                            system_file_value(file, "system").data, value.data);
+    int64_t nodes = 0, port = 0, servers = 0;
+    enum err err = read_number(file, "config-nodes", &nodes, info);
+    if (err == ERR_NONE)
+        err = read_number(file, "proxy-port", &port, info);
+    if (err == ERR_NONE)
+        err = read_number(file, "proxy-servers", &servers, info);
 
-    setup->assignment.nodes = (uint8_t)time_min(count, UINT8_MAX);
+    struct config_assignment *out = &setup->assignment;
+    out->nodes = (uint8_t)time_min(nodes, UINT8_MAX);
+    out->proxy_port = (uint16_t)time_min(port, UINT16_MAX);
+    out->proxy_servers = (uint8_t)time_min(servers, UINT8_MAX);
+    out->is_only_proxy = port != 0 && system_file_value(file, "assigned").data[0] == '\0';
+    return err;
+}
+
+/* Parses the next line "# KEY: LETTERS\tTEXT" of the head, and keeps only `nodes` of its own. */
+static bool next_node_line(const char **at, const char *key, struct node_set nodes,
+                           struct node_line *out) {
+    struct text value = text_local(sizeof out->text);
+    const char *line = value.data;
+    if (!system_file_next_value(at, key, &value) || !node_lines_next(&line, out))
+        return false;
+
+    out->nodes = set_and(out->nodes, nodes);
+    return true;
+}
+
+/* Returns the nodes for which a haproxy.cfg was given as `D:FILE`. */
+static struct node_set named_proxies(const struct system_file *file) {
+    struct node_set nodes = SET_EMPTY;
+    struct node_line line;
+    for (const char *at = file->head; next_node_line(&at, "proxy-file", set_all(NODES_MAX), &line);)
+        nodes = set_or(nodes, line.nodes);
+    return nodes;
+}
+
+/* Returns the members among the first `count` nodes. */
+static struct node_set members_of(const struct kinds *kinds, uint8_t count) {
+    return set_minus(set_all(count), kinds_non_members(kinds));
+}
+
+/* Adds the nodes that the user's haproxy.cfg needs: a member for each of its servers, unless
+ * something else has decided their number, and a proxy. */
+static enum err add_proxy_nodes(const struct system_file *file, struct settings *settings,
+                                struct err_info *info) {
+    const struct config_assignment *assignment = &system_setup(settings)->assignment;
+    struct kinds *kinds = &settings->programs.kinds;
+    const bool is_open =
+        !has_chosen_count(settings) && system_file_value(file, "listed").data[0] == '\0';
+    const bool has_proxy = !set_is_empty(kinds->declared[KIND_PROXY]);
+    uint8_t count = settings->nodes;
+
+    while (is_open && count <= NODES_MAX &&
+           set_count(members_of(kinds, (uint8_t)time_min(count, NODES_MAX))) <
+               assignment->proxy_servers)
+        count++;
+    if (count + !has_proxy > NODES_MAX)
+        return err_describe(info, ERR_USAGE,
+                            "--config: at most %d nodes can run, including the proxy: choose "
+                            "fewer with -n",
+                            NODES_MAX);
+
+    if (!has_proxy)
+        kinds->declared[KIND_PROXY] = set_of(count++);
+    settings->nodes = count;
     return ERR_NONE;
 }
 
@@ -193,10 +262,15 @@ enum err cluster_shape_complete(const struct system_file *file, struct settings 
                             "`expect stable for 10s` in a scenario");
     }
 
+    programs->kinds.declared[KIND_PROXY] =
+        set_or(programs->kinds.declared[KIND_PROXY],
+               set_minus(named_proxies(file), kinds_declared(&programs->kinds)));
     if (file->head[0] != '\0')
         err = check_supported(file, supported, &programs->kinds, info);
     if (err == ERR_NONE)
         err = count_nodes(file, &own, settings, info);
+    if (err == ERR_NONE && system_setup(settings)->assignment.proxy_port != 0)
+        err = add_proxy_nodes(file, settings, info);
     if (err != ERR_NONE && settings_have(settings, SETTING_KINDS))
         *blamed = SETTING_KINDS;
     return err;
@@ -218,16 +292,43 @@ static enum err check_scopes(const char *arguments, struct node_set nodes, struc
     return ERR_NONE;
 }
 
-/* Parses the next line "# KEY: LETTERS\tTEXT" of the head, and keeps only `nodes` of its own. */
-static bool next_node_line(const char **at, const char *key, struct node_set nodes,
-                           struct node_line *out) {
-    struct text value = text_local(sizeof out->text);
-    const char *line = value.data;
-    if (!system_file_next_value(at, key, &value) || !node_lines_next(&line, out))
-        return false;
+/* Gives each proxy its haproxy.cfg, and checks that the file can reach every member. */
+static enum err assign_proxy_files(const struct system_file *file, struct settings *settings,
+                                   struct err_info *info) {
+    struct config_assignment *out = &system_setup(settings)->assignment;
+    const struct kinds *kinds = &settings->programs.kinds;
+    const struct node_set named = named_proxies(file), proxies = kinds->declared[KIND_PROXY],
+                          members = members_of(kinds, settings->nodes);
+    if (!set_is_empty(set_minus(named, proxies)))
+        return err_describe(info, ERR_USAGE,
+                            "--config: a haproxy.cfg is for a proxy, and %s is none",
+                            node_name(set_first(set_minus(named, proxies))));
 
-    out->nodes = set_and(out->nodes, nodes);
-    return true;
+    struct node_set without_file = proxies;
+    struct node_line line;
+    for (const char *at = file->head; next_node_line(&at, "proxy-file", proxies, &line);) {
+        const struct node_set nodes =
+            set_is_empty(line.nodes) ? set_minus(proxies, named) : line.nodes;
+        (void)node_lines_add(out->files, sizeof out->files, nodes, line.text);
+        without_file = set_minus(without_file, nodes);
+    }
+
+    if (!set_is_empty(without_file))
+        return err_describe(info, ERR_USAGE, "%s needs a haproxy.cfg, too: --config %s:FILE",
+                            node_name(set_first(without_file)), node_name(set_first(without_file)));
+    if (out->proxy_servers == 0 || out->proxy_servers >= set_count(members) ||
+        has_chosen_count(settings) || out->listed[0] != '\0')
+        return ERR_NONE;
+
+    const struct head_value supported = system_file_value(file, "kinds");
+    const char *other_kind =
+        text_temp(", or say that a node holds no data, as in --set kinds=%s=%.*s",
+                  node_name(out->proxy_servers), (int)strcspn(supported.data, " "), supported.data);
+    return err_describe(info, ERR_USAGE,
+                        "--config: the haproxy.cfg has %d server%s, but %d members would run, and "
+                        "any of them can become the leader. Choose their number with -n%s",
+                        out->proxy_servers, plural(out->proxy_servers), set_count(members),
+                        text_starts(supported.data, kind_words[KIND_PROXY]) ? "" : other_kind);
 }
 
 enum err cluster_shape_assign_files(const struct system_file *file,
@@ -262,5 +363,7 @@ enum err cluster_shape_assign_files(const struct system_file *file,
                 node_name(set_first(line.nodes)));
     }
 
-    return check_scopes(system_setup(settings)->config_paths, header_system_nodes(header), info);
+    const enum err err =
+        check_scopes(system_setup(settings)->config_paths, header_system_nodes(header), info);
+    return err == ERR_NONE && out->proxy_port != 0 ? assign_proxy_files(file, settings, info) : err;
 }

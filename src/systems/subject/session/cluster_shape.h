@@ -8,7 +8,8 @@
 #include "systems/subject/session/system_file.h"
 #include "systems/subject/trace/setup.h"
 
-/* Sets setup->assignment.nodes to the number that the files of --config describe.  ERR_USAGE. */
+/* Sets the numbers in setup->assignment to those that the files of --config describe.  ERR_USAGE.
+ */
 enum err cluster_shape_read_listed(const struct system_file *file, struct system_setup *setup,
                                    struct err_info *info);
 
@@ -19,7 +20,8 @@ enum err cluster_shape_complete(const struct system_file *file, struct settings 
                                 enum setting *blamed, struct err_info *info);
 
 /* Fills in which of the nodes in `header` get each file of --config.  ERR_USAGE: a file is for a
- * node that does not exist, or a member lacks one although the user has not chosen their number. */
+ * node that does not exist, a proxy lacks one, or a member lacks one or is missing from the proxy's
+ * although the user has not chosen their number. */
 enum err cluster_shape_assign_files(const struct system_file *file,
                                     const struct trace_header *header, struct settings *settings,
                                     struct err_info *info);

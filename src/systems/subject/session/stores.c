@@ -101,6 +101,11 @@ static enum err count_store_nodes(const struct system_file *file, struct program
         text_format(list.data, sizeof list.data, "%.8s+",
                     least.data[0] != '\0' ? least.data : TEXT_OF(SYSTEM_NODES));
 
+    if (setup->assignment.proxy_port != 0)
+        return err_describe(
+            info, ERR_USAGE,
+            "--config: a store cannot have a proxy node, so it takes no haproxy.cfg");
+
     const long usual = strtol(list.data, NULL, 10);
     if (usual < 1 || usual > NODES_MAX - NODES_MIN)
         return err_describe(info, ERR_USAGE, "%s: a store has 1 to %d nodes, not `%.40s`",

@@ -399,7 +399,7 @@ static enum err read_defaults(const struct system_file *file, struct system_setu
 
     read_detector(file, &setup->detector);
     setup->has_slow_timeouts = can_shorten && has_default_timeouts &&
-                               setup->config_paths[0] == '\0' &&
+                               !setup_has_server_config(setup) &&
                                system_setup(own)->failover_us > SLOW_FAILOVER_US;
     return err;
 }
@@ -468,9 +468,9 @@ enum err systems_complete(struct settings *settings, enum setting *blamed, struc
     if (err == ERR_NONE)
         err = read_election(&file, system_setup(settings), info);
     if (err == ERR_NONE)
-        err = read_defaults(&file, system_setup(settings), &own, info);
-    if (err == ERR_NONE)
         err = cluster_shape_read_listed(&file, system_setup(settings), info);
+    if (err == ERR_NONE)
+        err = read_defaults(&file, system_setup(settings), &own, info);
     if (err == ERR_NONE)
         err = programs_are_service(programs)
                   ? stores_add_nodes(&file, settings, info)

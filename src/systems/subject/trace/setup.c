@@ -93,9 +93,13 @@ bool header_limits_losses(const struct trace_header *header) {
     return setup->has_clients && (setup->store_nodes == 0 || setup->max_lost.is_given);
 }
 
+bool setup_has_server_config(const struct system_setup *setup) {
+    return setup->config_paths[0] != '\0' && !setup->assignment.is_only_proxy;
+}
+
 const char *setup_timeouts_words(const struct system_setup *setup) {
     const bool are_short = text_equal(setup->timeouts, "short");
-    if (setup->config_paths[0] == '\0')
+    if (!setup_has_server_config(setup))
         return are_short ? "short timeouts" : "default timeouts";
     return are_short ? "your configuration, otherwise short timeouts" : "your configuration";
 }

@@ -1,0 +1,545 @@
+"""haproxy.cfg: which of its backends lead to the cluster, and the file that a proxy then runs."""
+
+import os
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+
+from ringleader.config import ConfigFile, Reason, Rules, seconds, secrets_in
+
+NAME = "haproxy.cfg"
+
+_PROXIES = ("listen", "frontend", "backend")
+_LEFT_OUT_SECTIONS = {
+    "resolvers": Reason.ADDRESS,
+    "peers": Reason.PEERS,
+    "program": Reason.COMMAND,
+    "http-errors": Reason.PATH,
+    **dict.fromkeys(("crt-store", "acme"), Reason.CERTIFICATE),
+    **dict.fromkeys(("mailers", "ring", "log-forward", "traces", "fcgi-app"), Reason.SERVICE),
+}
+_SECTIONS = {"global", "defaults", "userlist", "cache", *_PROXIES, *_LEFT_OUT_SECTIONS}
+
+_RULES = Rules(
+    left_out={
+        Reason.ADDRESS: "source",
+        Reason.PEERS: "localpeer",
+        Reason.PATH: "chroot pidfile stats?socket unix-bind errorfile* *server-state-*",
+        Reason.CERTIFICATE: "ssl-* tune.ssl.* ca-base crt-base key-base issuers-chain-path",
+        Reason.PROCESS: "daemon master-worker user group uid gid nbproc nbthread thread-group* "
+        "cpu-map *bind-process ulimit-n strict-limits quiet zero-warning log log-send-hostname",
+        Reason.SERVICE: "email-alert",
+    }
+)
+
+# Options of `bind`, `server` and the like that are left out. One with "=" has an argument.
+_LEFT_OUT_OPTIONS = {
+    Reason.CERTIFICATE: "ssl check-ssl crt= crt-list= ca-file= ca-verify-file= crl-file= verify= "
+    "verifyhost= sni= check-sni= alpn= check-alpn= npn= ciphers= ciphersuites= curves= strict-sni "
+    "ssl-min-ver= ssl-max-ver= no-sslv3 no-tlsv10 no-tlsv11 no-tls-tickets force-tlsv12 "
+    "force-tlsv13",
+    Reason.ADDRESS: "resolvers= resolve-prefer= resolve-opts= resolve-net= init-addr= addr= "
+    "source= usesrc= interface= namespace= transparent v4v6 v6only accept-proxy send-proxy "
+    "send-proxy-v2 check-send-proxy",
+    Reason.PEERS: "peers=",
+    Reason.PROCESS: "process= thread=",
+}
+_OPTIONS = {
+    word.rstrip("="): (reason, word.endswith("="))
+    for reason, words in _LEFT_OUT_OPTIONS.items()
+    for word in words.split()
+}
+
+_WORD = re.compile(r"""#.*|(?:\\.|"(?:\\.|[^"\\])*"|'[^']*'|[^\s#])+""")
+_VARIABLE = re.compile(r"\$(?:\{(\w+)(?:-([^}]*))?\}|([A-Za-z_]\w*))")
+_ESCAPE = re.compile(r"""\\(?:x([\da-fA-F]{2})|([rnt \\#'"$]))""")
+_IP_ADDRESS = re.compile(r"\d+(?:\\?\.\d+){3}")
+_REDIS_LOGIN = re.compile(r"(?im)^AUTH +(?:\S+ +)?(\S+)")
+_SECRET = re.compile(
+    r"(?i)(?:stats auth [^\s:]*:|[ -]password |authorization:? +(?:\w+ +)?|-token:? +)(\S+)"
+)
+_REJECTS = re.compile(r"(tcp-request \w+|http-request) (reject|deny|silent-drop|auth)\b")
+_SERVER_STATE = re.compile(r"nbsrv|srv_is_up|connslots")
+_PRIMARY_CHECK = re.compile(r"expect [^!\n]*master(?!_)|/(primary|master|leader|read-write)\b")
+_REPLICA_CHECK = re.compile(r"expect (?:[^!\n]*slave\b|! .*master)|/(replica|read-only|standby|a?sync)")
+_REPLICA_NAME = re.compile(r"(?i)replica|slave|standby|read(?!.?write)|(?<![a-z])ro(?![a-z])")
+_DATABASE_PORTS = {3306, 5432, 5672, 6379, 8200}
+
+
+@dataclass(frozen=True)
+class Target:
+    """What the servers of a system offer to HAProxy."""
+
+    port: int
+    check_port: int | None  # of its health check by HTTP
+    check_pattern: str  # matches a line that only a backend for this system would have
+    sentinel_port: int | None
+    other_ports: Collection[int]  # a backend for one of these is not for its clients
+
+
+def _unescape(text: str) -> str:
+    def character(escape: re.Match[str]) -> str:
+        controls = {"r": "\r", "n": "\n", "t": "\t"}
+        return chr(int(escape[1], 16)) if escape[1] else controls.get(escape[2], escape[2])
+
+    return _ESCAPE.sub(character, text)
+
+
+def _expand(text: str) -> str:
+    """A variable that is not set stays, so that two unknown hosts still differ."""
+    return _VARIABLE.sub(lambda one: os.getenv(one[1] or one[3], one[2] or one[0]), text)
+
+
+def _unquote(word: str) -> str:
+    parts = re.findall(r"""'([^']*)'|"((?:\\.|[^"\\])*)"|((?:\\.|[^'"\\])+)""", word)
+    return "".join(strong + _unescape(_expand(weak) + bare) for strong, weak, bare in parts)
+
+
+def _quote(text: str) -> str:
+    return re.sub(r"""[\0- #'"\\]""", lambda one: f"\\x{ord(one[0]):02x}", text)
+
+
+@dataclass(frozen=True)
+class Line:
+    number: int
+    words: Sequence[str]  # as they were written
+
+    @property
+    def text(self) -> str:
+        return " ".join(map(_unquote, self.words))
+
+    @property
+    def name(self) -> str:
+        has_two_words = self.words[0] in ("stats", "option", "tcp-check", "http-check")
+        return " ".join(self.words[: 2 if has_two_words else 1])
+
+
+@dataclass(eq=False)
+class Section:
+    head: Line
+    defaults: "Section | None" = None
+    lines: list[Line] = field(default_factory=list)
+
+    @property
+    def kind(self) -> str:
+        return self.head.words[0]
+
+    @property
+    def name(self) -> str:
+        return "".join(map(_unquote, self.head.words[1:2]))
+
+    def named(self, *names: str) -> list[Line]:
+        return [line for line in self.lines if line.name in names and len(line.words) > 1]
+
+    def with_defaults(self) -> list["Section"]:
+        return [*(self.defaults.with_defaults() if self.defaults else ()), self]
+
+    @property
+    def text(self) -> str:
+        """Its lines, after those that it inherits."""
+        return "\n".join(line.text for one in self.with_defaults() for line in one.lines)
+
+
+@dataclass(frozen=True)
+class Server:
+    line: Line
+    host: str
+    port: int | None  # None: the one to which the client has connected
+
+    @property
+    def is_template(self) -> bool:
+        return self.line.name == "server-template"
+
+
+def _lines(file: ConfigFile) -> Iterator[Line]:
+    for number, text in file.lines():
+        yield Line(number, [word for word in _WORD.findall(text) if word[0] != "#"])
+
+
+def matches(file: ConfigFile) -> bool:
+    lines = (line.words for line in _lines(file) if not line.words[0].startswith("."))
+    first = next(lines, [""])
+    if first[0] in ("global", "defaults"):
+        return len(first) <= 4 and not {"=", "{"} & {*first}
+    return first[0] in _SECTIONS and any(words[0] in ("bind", "server") for words in lines)
+
+
+def _sections(file: ConfigFile) -> list[Section]:
+    sections = [Section(Line(0, ["global"]))]  # for a condition before the first
+    for line in _lines(file):
+        if line.name not in _SECTIONS:
+            sections[-1].lines.append(line)
+            continue
+
+        defaults = [one for one in sections if one.kind == "defaults"]
+        if line.words[-2:-1] == ["from"]:
+            defaults = [one for one in defaults if one.name == line.words[-1]]
+        elif line.name not in _PROXIES:
+            defaults = []
+        sections.append(Section(line, defaults[-1] if defaults else None))
+    return sections
+
+
+def _secrets(line: Line) -> list[str]:
+    values = [_unquote(word) for word in line.words]
+    found = _SECRET.findall(line.text) + secrets_in("", line.text)
+    if line.name in ("setenv", "presetenv") and len(values) > 2:
+        found += secrets_in(values[1], values[2])
+    if line.name.startswith("tcp-check send"):
+        found += _REDIS_LOGIN.findall(" ".join(values[2:]))
+    return found
+
+
+class HaproxyConfig:
+    """One haproxy.cfg. The constructor and render() raise UsageError if it cannot be tested.
+
+    The frontend for writes decides which cluster is meant. Other backends stay if they share a
+    server with it."""
+
+    def __init__(self, file: ConfigFile, target: Target) -> None:
+        file.reject_template()
+        file.secrets += [secret for line in _lines(file) for secret in _secrets(line)]
+        self.file = file
+        self._target = target
+        self._sections = _sections(file)
+        # The system adds the ports of those Redis servers that have no password in the test.
+        self.ports_without_login: set[int] = set()
+
+        self._sentinels = [one for one in self._sections if self._is_for_sentinels(one)]
+        candidates = self._find_backends()
+        self._entry = self._find_entry(candidates)
+        self.port = self._ports(self._entry)[0]  # for clients that write
+        entry_backends = [one for one in self._reached(self._entry) if one in candidates]
+        self.entry_backends = [one.name for one in entry_backends]
+
+        servers = self._servers(*entry_backends)
+        endpoints = {(one.host, one.port) for one in servers}
+        self._shares_hosts = len(endpoints) > len({one.host for one in servers})
+        keys = set(map(self._key, servers))
+        self._backends = [
+            one for one in candidates if keys & set(map(self._key, self._servers(one)))
+        ]
+
+        # The names and hosts by which the file knows each member.
+        self.members: dict[str, set[str]] = {}
+        for server in self._servers(*entry_backends, *self._backends):
+            if not server.is_template:
+                names = self.members.setdefault(self._key(server), set())
+                names.update((server.host, server.line.words[1]))
+
+    # ---- what the file describes ----
+
+    def _split_address(self, address: str, line: Line) -> tuple[str, int | None]:
+        host, colon, port = _expand(address).rpartition(":")
+        if not colon or port.endswith("]"):
+            return host + colon + port, None
+        return host, self._port_number(port, line)
+
+    def _port_number(self, word: str, line: Line) -> int:
+        port = _expand(_unquote(word)).partition("-")[0]
+        if not port.isdecimal() or not 0 < int(port) < 65536:
+            raise self.file.error("expected a port number, or a variable that is set", line.number)
+        return int(port)
+
+    def _servers(self, *sections: Section) -> list[Server]:
+        return [
+            Server(line, *self._split_address(_unquote(address), line))
+            for section in sections
+            if section.kind in _PROXIES
+            for line in section.named("server", "server-template")
+            for address in line.words[2 if line.name == "server" else 3 :][:1]
+        ]
+
+    def _bound_ports(self, line: Line) -> list[int]:
+        addresses = _unquote(line.words[1]).split(",")
+        is_tcp = re.compile(r"(?!/|(unix|abns|fd|quic\d)@)").match
+        return [
+            port
+            for address in filter(is_tcp, addresses)
+            if (port := self._split_address(address, line)[1])
+        ]
+
+    def _ports(self, section: Section) -> list[int]:
+        return [port for line in section.named("bind") for port in self._bound_ports(line)]
+
+    def _reached(self, frontend: Section) -> list[Section]:
+        """Returns the backends to which a section can send a client."""
+        names = re.findall(r"(?m)^(?:use|default)_backend (\S+)", frontend.text)
+        backends = [one for one in self._sections if one.kind in ("listen", "backend")]
+        return [one for one in backends if one is frontend or one.name in names]
+
+    def _key(self, server: Server) -> str:
+        return f"{server.host}:{server.port}" if self._shares_hosts else server.host
+
+    def _is_for_sentinels(self, section: Section) -> bool:
+        ports = {server.port for server in self._servers(section)}
+        if not ports or not self._target.sentinel_port:
+            return False
+        asks = re.search(r"(?i)send sentinel ", section.text) and " port " not in section.text
+        return bool(asks) or self._target.sentinel_port in ports
+
+    def _find_backends(self) -> list[Section]:
+        """Returns the backends that are for this system, by their ports or their checks."""
+        target = self._target
+        ports = {
+            section: {one.port or [*self._ports(section), 0][0] for one in self._servers(section)}
+            for section in self._sections
+            if section not in self._sentinels
+        }
+        others = {*target.other_ports, *_DATABASE_PORTS} - {target.port}
+        possible = [one for one in ports if ports[one] and not ports[one] <= others]
+        patterns = filter(None, [target.check_pattern, rf"\bport {target.check_port}\b"])
+        pattern = re.compile("|".join(patterns), re.IGNORECASE)
+        found = [one for one in possible if target.port in ports[one] or pattern.search(one.text)]
+        if not found and (len(possible) != 1 or "httpchk" in possible[0].text):
+            raise self.file.error(
+                f"no backend is for this system: expected one with a server on port {target.port}, "
+                "or with the system's usual health check"
+            )
+
+        known = {(one.host, one.port) for one in self._servers(*found or possible)}
+        return [one for one in possible if known & {(s.host, s.port) for s in self._servers(one)}]
+
+    def _find_entry(self, backends: Sequence[Section]) -> Section:
+        """Returns the first frontend that is for writes."""
+
+        def rank(frontend: Section) -> tuple[bool, bool, bool]:
+            checks = "\n".join(one.text for one in self._reached(frontend))
+            return (
+                not _PRIMARY_CHECK.search(checks),
+                bool(_REPLICA_NAME.search(frontend.name)),
+                bool(_REPLICA_CHECK.search(checks)),
+            )
+
+        frontends = self._frontends_of(backends)
+        if not frontends:
+            raise self.file.error("no `bind` line with a TCP port leads to the system's servers")
+        entry = min(frontends, key=rank)
+        lacks_primary, _, has_replicas = rank(entry)
+        if lacks_primary and has_replicas:
+            raise self.file.error("it leads only to replicas, and the test's clients have to write")
+        return entry
+
+    def _frontends_of(self, backends: Sequence[Section]) -> list[Section]:
+        sections = (one for one in self._sections if one.kind in _PROXIES and self._ports(one))
+        return [one for one in sections if {*self._reached(one)} & {*backends}]
+
+    def cluster_ports(self) -> list[int]:
+        """Returns the ports that lead to the cluster, with `port` first."""
+        ports = (port for one in self._frontends_of(self._backends) for port in self._ports(one))
+        return list(dict.fromkeys([self.port, *ports]))
+
+    def has_global(self, name: str) -> bool:
+        return any(one.named(name) for one in self._sections if one.kind == "global")
+
+    def master_name(self) -> str:
+        """Returns the master for which the checks ask the Sentinels, or ""."""
+        text = "\n".join(one.text for one in [*self._sentinels, *self._backends])
+        asked = re.search(r"(?i)send sentinel +(?:master|get-master-addr-by-name) +(\S+)", text)
+        return asked[1] if asked else ""
+
+    def longest_interval_s(self) -> float:
+        """Returns the longest time between two checks of a server."""
+        text = "\n".join(one.text for one in [*self._sentinels, *self._backends])
+        return max([2, *(seconds(one, 0.001) for one in re.findall(r"inter (\S+)", text))])
+
+    def _separate_sentinels(self) -> list[tuple[str, int | None]]:
+        servers = (one for one in self._servers(*self._sentinels) if not one.is_template)
+        return list(dict.fromkeys((s.host, s.port) for s in servers if s.host not in self.members))
+
+    # ---- the file for the test ----
+
+    def render(self, members: Mapping[str, Collection[str]], monitors: Sequence[str]) -> list[Line]:
+        """Returns the lines to run, and records the changes. `members` has the address of each
+        member, with the names by which the user's other files know it."""
+        self._members = list(members)
+        self._addresses = self._match_members(members)
+        sentinels = self._separate_sentinels()
+        taken = {self._addresses.get(one.host) for one in self._servers(*self._sentinels)}
+        free = [address for address in (*monitors, *members) if address not in taken]
+        if len(free) < len(sentinels):
+            raise self.file.error(
+                f"it checks {len(sentinels) - len(free)} more Sentinels than run: add monitors "
+                "with --set kinds"
+            )
+        self._sentinel_addresses = dict(zip(sentinels, free, strict=False))
+        self._bound = set(self._ports(self._entry))
+        return [line for section in self._sections for line in self._render_section(section)]
+
+    def _match_members(self, members: Mapping[str, Collection[str]]) -> dict[str, str]:
+        """Servers go to the members that have their names, and the rest to the others in order."""
+        addresses = {}
+        for key, names in self.members.items():
+            found = [address for address, own in members.items() if names & {*own}]
+            if len(found) == 1 and found[0] not in addresses.values():
+                addresses[key] = found[0]
+
+        keys = [key for key in self.members if key not in addresses]
+        free = [address for address in members if address not in addresses.values()]
+        return addresses | dict(zip(keys, free, strict=False))
+
+    def _is_foreign(self, section: Section) -> bool:
+        """Tells whether a section only has to do with servers outside the cluster."""
+        backends = [one for one in self._reached(section) if self._servers(one)]
+        return bool(backends) and not {*backends} & {*self._backends, *self._sentinels}
+
+    def _render_section(self, section: Section) -> Iterator[Line]:
+        is_foreign = section.kind in _PROXIES and self._is_foreign(section)
+        if reason := Reason.SERVICE if is_foreign else _LEFT_OUT_SECTIONS.get(section.kind):
+            self.file.leave_out(f"{section.kind} {section.name}".strip(), reason)
+            if is_foreign and section.kind != "frontend":  # other sections may refer to it
+                yield Line(section.head.number, ["backend", *section.head.words[1:]])
+                yield from section.named("mode")
+            yield from (line for line in section.lines if line.name.startswith("."))
+            return
+
+        yield section.head
+        servers = {server.line.number: server for server in self._servers(section)}
+        for line in section.lines:
+            if server := servers.get(line.number):
+                rendered = self._render_server(section, server)
+            else:
+                rendered = self._render_line(section, line)
+            yield from (Line(line.number, words) for words in rendered)
+
+    def _render_line(self, section: Section, line: Line) -> Iterator[Sequence[str]]:
+        words, name = line.words, line.name
+        if name.startswith(("lua-load", "external-check")) and not self.file.runs_commands:
+            raise self.file.error(
+                f"`{name}` runs a program of yours. If that works on this machine, allow it with "
+                "run-commands=yes after the system's name",
+                line.number,
+            )
+        if section.kind == "userlist" or len(words) == 1 and name == "bind":
+            yield words
+        elif not self.file.keeps(name, None, _RULES):
+            return
+        elif rule := self._access_rule(section, line):
+            self.file.leave_out(rule, Reason.ACCESS)
+        elif re.match(r"(http-request )?redirect scheme https", line.text):
+            self.file.leave_out("redirect scheme", Reason.CERTIFICATE)
+        elif name == "bind":
+            yield from self._render_bind(section, line)
+        elif name in ("default-server", "stick-table", "tcp-check connect", "http-check connect"):
+            yield self._with_options(section, line, words[:1], words[1:])
+        elif name == "option mysql-check" and words[2:3] == ["user"]:
+            self.file.replace("option mysql-check user", Reason.ACCESS)
+            yield [*words[:3], "root", *words[4:]]
+        elif name == "tcp-check send":
+            yield [*words[:2], *(self._with_login(section, word) for word in words[2:])]
+        elif name == "tcp-check expect":
+            yield [*words[:2], *(self._with_address(line, word) for word in words[2:])]
+        else:
+            yield words
+
+    def _access_rule(self, section: Section, line: Line) -> str:
+        """Returns the name of a rule that turns clients away, unless servers' states decide it."""
+        rule = _REJECTS.match(line.text)
+        used = {word.lstrip("!") for word in line.words}
+        conditions = [line, *(acl for acl in section.named("acl") if acl.words[1] in used)]
+        is_about_servers = any(_SERVER_STATE.search(one.text) for one in conditions)
+        return rule[0] if rule and not is_about_servers else ""
+
+    def _render_bind(self, section: Section, line: Line) -> Iterator[Sequence[str]]:
+        """The proxy has one address, so two frontends cannot share a port."""
+        ports = self._bound_ports(line)
+        if section is not self._entry:
+            ports = [port for port in ports if port not in self._bound]
+            self._bound.update(ports)
+        if not ports:
+            self.file.leave_out(f"bind of {section.name}", Reason.ADDRESS)
+            return
+
+        self.file.replace("bind", Reason.ADDRESS)
+        address = ",".join(f"0.0.0.0:{port}" for port in ports)
+        yield self._with_options(section, line, ["bind", address], line.words[2:])
+
+    def _render_server(self, section: Section, server: Server) -> Iterator[Sequence[str]]:
+        line, target = server.line, self._target
+        port = target.sentinel_port if section in self._sentinels else target.port
+        self.file.replace(line.name, Reason.ADDRESS)
+        if server.port not in (port, None):
+            self.file.replace(f"server port {server.port}", Reason.ADDRESS)
+
+        if server.is_template:
+            slots = re.fullmatch(r"(?:(\d+)-)?(\d+)", _unquote(line.words[2]))
+            if not slots:
+                raise self.file.error("expected the number of servers", line.number)
+            numbers = range(int(slots[1] or 1), int(slots[2]) + 1)
+            names = (f"{line.words[1]}{number}" for number in numbers)
+            addresses = dict(zip(names, self._members, strict=False))
+        elif section in self._sentinels and server.host not in self.members:
+            addresses = {line.words[1]: self._sentinel_addresses[server.host, server.port]}
+        else:
+            addresses = {line.words[1]: self._addresses.get(self._key(server), "")}
+
+        options = line.words[4 if server.is_template else 3 :]
+        for name, address in addresses.items():
+            start = ["server", name, f"{address or '127.0.0.1'}:{port}"]
+            words = self._with_options(section, line, start, options)
+            yield words if address else [*words, "disabled"]  # -n has left it without a node
+
+    def _is_in_use(self, section: Section) -> bool:
+        return any(section in one.with_defaults() for one in [*self._backends, *self._sentinels])
+
+    def _with_options(
+        self, section: Section, line: Line, start: Sequence[str], options: Sequence[str]
+    ) -> list[str]:
+        words, rest = list(start), iter(options)
+        for word in rest:
+            if word == "agent-check" and self._is_in_use(section):
+                raise self.file.error("the test has no agent for `agent-check`", line.number)
+            if word in _OPTIONS:
+                reason, has_argument = _OPTIONS[word]
+                self.file.leave_out(f"{line.name} {word}", reason)
+                if has_argument:
+                    next(rest, None)
+            elif word == "port" and self._is_in_use(section):
+                words += [word, str(self._check_port(section, line, next(rest, "")))]
+            else:
+                words.append(word)
+        return words
+
+    def _check_port(self, section: Section, line: Line, word: str) -> int:
+        target, given = self._target, self._port_number(word, line)
+        if given == target.port or given in (one.port for one in self._servers(*self._backends)):
+            port: int | None = target.port
+        elif section in self._sentinels or re.search(r"(?i)send sentinel ", section.text):
+            port = target.sentinel_port
+        else:
+            port = given if given == target.sentinel_port else target.check_port
+
+        if not port:
+            problem = f"it checks port {given}, but the test runs nothing beside the server there"
+            raise self.file.error(problem, line.number)
+        if port != given:
+            self.file.replace(f"check port {given}", Reason.ADDRESS)
+        return port
+
+    def _with_login(self, section: Section, word: str) -> str:
+        """A Redis without a password rejects AUTH, unless that names its default user."""
+        port = self._target.sentinel_port if section in self._sentinels else self._target.port
+        text, count = _REDIS_LOGIN.subn("AUTH default -", _unquote(word))
+        if not count or port not in self.ports_without_login:
+            return word
+        self.file.replace("tcp-check send AUTH", Reason.ACCESS)
+        return _quote(text)
+
+    def _with_address(self, line: Line, word: str) -> str:
+        """A check of a Sentinel expects the master's address."""
+        text = _unquote(word)
+        if not (address := _IP_ADDRESS.search(text)) and text not in self.members:
+            return word
+
+        host = address[0].replace("\\", "") if address else text
+        keys = {key: key for key in self.members}
+        if host not in keys:  # the servers have names, and their checks come in the same order
+            lines = (one for section in self._sentinels for one in section.named(line.name))
+            hosts = dict.fromkeys(ip for one in lines for ip in _IP_ADDRESS.findall(one.text))
+            keys = dict(zip(hosts, keys, strict=True)) if len(hosts) == len(keys) else {}
+        if host not in keys:
+            raise self.file.error("the check expects an address that is no one server's", line.number)
+
+        self.file.replace(line.name, Reason.ADDRESS)
+        ours = self._addresses.get(keys[host], "no-such-node")
+        return _quote(text.replace(address[0], ours) if address else ours)

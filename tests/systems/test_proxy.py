@@ -1,0 +1,258 @@
+"""The user's haproxy.cfg: how it is read, which nodes run, and a real HAProxy with it."""
+
+import re
+import shutil
+from unittest import mock
+
+import pytest
+from configs import DATA, SHIPPED, configured, head_values
+from lib import USAGE
+from ringleader import UsageError
+
+MEMBERS = {"10.0.0.1": (), "10.0.0.2": (), "10.0.0.3": ()}
+WITH_PROXY = {"galera", "mysql", "patroni", "rabbitmq", "redis", "repmgr", "valkey", "vault"}
+
+needs_haproxy = pytest.mark.skipif(
+    not shutil.which("haproxy") and not shutil.which("/usr/sbin/haproxy"),
+    reason="HAProxy is not installed",
+)
+
+
+def example(name):
+    return (DATA / "proxies" / name).read_text()
+
+
+def listen(*lines, servers=3, port=6379):
+    own = [*lines, *(f"server s{n} 192.0.2.{n}:{port} check" for n in range(1, servers + 1))]
+    return "listen main\n  bind :5000\n" + "".join(f"  {line}\n" for line in own)
+
+
+def rendered(system, text, members=MEMBERS, monitors=(), files=None):
+    """Returns the file that the proxy would run."""
+    adapter = configured(system, files={"lb": text, **(files or {})})
+    lines = adapter.user_proxy.configs[0].render(members, monitors)
+    return "".join(" ".join(line.words) + "\n" for line in lines)
+
+
+def dry_run(cli, arguments):
+    cli.write("idle.ring", "0s end")
+    return cli(f"run idle.ring --dry-run {arguments} -- redis")
+
+
+# ---- reading it ----
+
+
+@pytest.mark.parametrize("system", SHIPPED)
+def test_each_system_leads_its_applications_to_the_bound_port_or_has_no_proxy(system):
+    files = {"lb": listen(port=4711)}
+    if system not in WITH_PROXY:
+        with pytest.raises(UsageError, match="is a haproxy.cfg, but .* cannot have a proxy"):
+            configured(system, files=files)
+        return
+
+    adapter = configured(system, files=files)
+    single = [value for value in adapter.variables().values() if "{hosts" not in value]
+    assert any("{host}:5000" in value for value in single)
+    assert not any(str(adapter.proxy.port) in value for value in single)
+    assert "5000=" in head_values(adapter, "ports")[0]
+
+
+def test_the_files_of_servers_are_not_taken_for_a_proxys():
+    for path in [*DATA.glob("configs/*"), *DATA.glob("foreign/*")]:
+        try:
+            assert not configured("redis", files={"given": path.read_text()}).user_proxy
+        except UsageError as error:
+            assert "backend" not in str(error), path.name
+
+
+def test_a_proxys_file_alone_leaves_the_servers_as_they_are_without_files():
+    adapter = configured("patroni", files={"lb": example("patroni.cfg")})
+    assert adapter.dynamic == configured("patroni").dynamic
+    assert not head_values(adapter, "assigned")
+
+
+def test_what_decides_a_failover_stays_and_what_ties_it_to_a_machine_goes():
+    text = rendered("patroni", example("patroni.cfg"))
+    for kept in (
+        "default-server inter 1s fall 3 rise 2 port 8008\n",
+        "bind 0.0.0.0:5000\n",
+        "option httpchk GET /replica?lag=10MB\n",
+        "tcp-request connection reject if { nbsrv(writer) gt 1 }\n",
+        "server db1 10.0.0.1:5432 check on-marked-down shutdown-sessions\n",
+        "timeout server 20m\n",
+    ):
+        assert kept in text
+    assert not re.search("example.org|chroot|daemon|resolvers|/etc/|!office|web1|:443", text)
+
+
+def test_a_host_is_the_same_node_in_every_backend():
+    text = rendered("patroni", example("patroni.cfg"))
+    assert {*re.findall(r"server db(\d) 10.0.0.(\d)", text)} == {(n, n) for n in "123"}
+
+
+def test_clients_use_the_frontend_for_writes_and_localhost_only_those_of_the_cluster():
+    adapter = configured("patroni", files={"lb": example("patroni.cfg")})
+    assert adapter.user_proxy.configs[0].cluster_ports() == [5000, 5001]
+
+
+def test_servers_on_one_host_are_told_apart_by_their_ports():
+    text = rendered("galera", example("galera.cfg"))
+    assert "server two 10.0.0.2:3306 port 9200 backup\n" in text
+    assert "user root\nserver three 10.0.0.3:3306 check\n" in text
+
+
+def test_a_server_goes_to_the_node_whose_own_file_has_its_host():
+    files = {f"{node}:{node}.conf": f"bind 192.0.2.{n}\n" for node, n in zip("ABC", "312", strict=True)}
+    config = configured("redis", files=files).config
+    members = {node: config.names_of(node) for node in "ABC"}
+    assert re.findall(r"server s\d (\w)", rendered("redis", listen(), members)) == ["B", "C", "A"]
+
+
+def test_checks_of_sentinels_expect_the_addresses_of_the_test():
+    by_name = re.sub(r"192.0.2.(\d+):", r"redis\1:", example("sentinels.cfg"))
+    for text in example("sentinels.cfg"), by_name:
+        result = rendered("redis", text)
+        assert re.findall(r"expect string (10\S+)", result) == [*MEMBERS]
+        assert result.count("server s2 10.0.0.2:26379\n") == 3
+    assert configured("redis", files={"lb": by_name}).master_name == "shop"
+
+
+def test_a_sentinel_on_another_host_needs_a_monitor():
+    text = example("sentinels.cfg").replace("server s3", "server s4 192.0.2.14:26379\n server s3")
+    assert "server s4 10.0.0.4:26379" in rendered("redis", text, monitors=["10.0.0.4"])
+    with pytest.raises(UsageError, match="1 more Sentinel"):
+        rendered("redis", text)
+
+
+def test_a_check_keeps_its_password_only_if_redis_has_the_users_file():
+    text = example("sentinels.cfg")
+    assert "example-phrase" not in rendered("redis", text)
+    assert "example-phrase" in rendered("redis", text, files={"redis.conf": "requirepass other\n"})
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        r"tcp-check send AUTH\ example-phrase\r\n",
+        r'tcp-check send "AUTH monitor example-phrase"\r\n',
+        r'tcp-check send "PING\r\nauth example-phrase\r\n"',
+        "stats auth admin:example-phrase",
+        "user admin insecure-password example-phrase",
+        'http-check send hdr Authorization "Basic example-phrase"',
+        r"option httpchk GET / HTTP/1.1\r\nAuthorization:\ Basic\ example-phrase",
+        "setenv REDIS_PASSWORD example-phrase",
+    ],
+)
+def test_passwords_are_known_as_secrets(line):
+    assert "example-phrase" in head_values(configured("redis", files={"lb": listen(line)}), "secret")
+
+
+def test_a_template_of_servers_gets_one_for_each_member():
+    text = listen("server-template r 8 redis.example.org:6379 check resolvers dns", servers=0)
+    assert rendered("redis", text).endswith("10.0.0.2:6379 check\nserver r3 10.0.0.3:6379 check\n")
+
+
+def test_a_second_cluster_is_left_out():
+    other = listen().replace("main", "other").replace("5000", "5001").replace("2.", "9.")
+    adapter = configured("redis", files={"lb": listen() + other})
+    assert head_values(adapter, "proxy-servers") == ["3"]
+    assert head_values(adapter, "left-out") == ["service\tlb\tlisten other"]
+
+
+def test_a_port_can_come_from_the_environment():
+    files = {"lb": listen().replace(":5000", '":${CACHE_PORT}"')}
+    with mock.patch.dict("os.environ", CACHE_PORT="7001"):
+        assert configured("redis", files=files).user_proxy.port == 7001
+    with pytest.raises(UsageError, match="lb:2: expected a port number"):
+        configured("redis", files=files)
+
+
+@pytest.mark.parametrize(
+    "text, problem",
+    [
+        (listen(port=5432), "no backend is for this system"),
+        (listen().replace(":5000", "/run/redis.sock"), "no `bind` line"),
+        (listen("tcp-check expect string role:slave"), "only to replicas"),
+        (listen("default-server port 9999"), "lb:3: it checks port 9999"),
+        (listen("default-server agent-check agent-port 9999"), "no agent"),
+        (listen("external-check command /usr/local/bin/is-master"), "run-commands=yes"),
+        (listen("timeout server {{ timeout }}"), "this is a template"),
+        ("[databases]\nshop = host=192.0.2.1 password=example-phrase\n", "PgBouncer as an --app"),
+    ],
+)
+def test_what_cannot_be_tested_is_rejected(text, problem):
+    with pytest.raises(UsageError, match=problem):
+        head_values(configured("redis", files={"lb": text}), "replaced")
+
+
+# ---- the nodes ----
+
+
+@needs_haproxy
+@pytest.mark.needs("redis")
+@pytest.mark.parametrize(
+    "servers, options, code, text",
+    [
+        (3, "--config lb", 0, "Files: lb on D\nClients write through port 5000"),
+        (3, "--config B:lb", 0, "Files: lb on B\nClients"),
+        (3, "--config lb --set kinds=D=proxy,E=proxy", 0, "Files: lb on D and E\n"),
+        (3, "--config lb --set kinds=D=monitor", 0, "Files: lb on E\n"),
+        (5, "--config lb", 0, "Files: lb on F\n"),
+        (5, "--config lb -n 3", 0, "has 5 servers, but the test has 3 members"),
+        (2, "--config lb --set kinds=C=monitor", 0, "Files: lb on D\n"),
+        (2, "--config lb", USAGE, "has 2 servers, but 3 members would run"),
+        (10, "--config lb", USAGE, "at most 10 nodes"),
+        (3, "--config D:lb --set kinds=D=monitor", USAGE, "is for a proxy, and D is none"),
+        (3, "--config D:lb --set kinds=E=proxy", USAGE, "E needs a haproxy.cfg"),
+        (3, "--config lb --config ./lb", USAGE, "a proxy runs one haproxy.cfg"),
+    ],
+)
+def test_the_file_decides_the_nodes(cli, servers, options, code, text):
+    cli.write("lb", listen(servers=servers))
+    done = dry_run(cli, options)
+    assert done.returncode == code and text in done.stderr
+
+
+@needs_haproxy
+@pytest.mark.needs("redis")
+def test_haproxy_rejects_a_line_by_its_number_and_without_the_password(cli):
+    cli.write("lb", "# a comment\n" + listen("stats auth admin:example-phrase", "example-phrase"))
+    done = dry_run(cli, "--config lb")
+    assert done.returncode == USAGE
+    assert "rejects it: line 5: unknown keyword" in done.stderr
+    assert "example-phrase" not in done.stderr
+
+
+# ---- running it ----
+
+
+@needs_haproxy
+@pytest.mark.slow
+@pytest.mark.needs("redis")
+def test_all_clients_reach_the_master_on_the_bound_port(cli):
+    app = "while sleep 0.1; do redis-cli -p 380 set a 1 && redis-cli -u $REDIS_URL incr a; done"
+    options = f"--config tests/data/proxies/sentinels.cfg --app '{app}' --works '2$'"
+    run = cli.run(f"--timeouts short {options} -- redis", "0s expect writes within 60s")
+
+    assert run["verdict"] == "pass"
+    assert run["config"]["proxy_port"] == 380
+
+
+@needs_haproxy
+@pytest.mark.slow
+@pytest.mark.needs("redis")
+def test_the_proxys_file_does_not_claim_the_timeouts_of_the_servers(cli):
+    cli.write("lb", listen("option tcp-check", r"tcp-check send ROLE\r\n", "tcp-check expect string master"))
+    cli.write("idle.ring", "0s end")
+    done = cli("run idle.ring --timeouts short --config lb -- redis")
+    assert re.search(r"(?m)^Redis [\d.]+, short timeouts$", done.stdout + done.stderr)
+
+
+@needs_haproxy
+@pytest.mark.slow
+@pytest.mark.needs("redis")
+def test_a_check_that_no_server_passes_ends_the_start(cli):
+    cli.write("lb", listen("option tcp-check", r"tcp-check send PING\r\n", "tcp-check expect string PANG"))
+    cli.write("idle.ring", "0s end")
+    done = cli("run idle.ring --timeouts short --config lb -- redis")
+    assert done.returncode == USAGE and "no server passes its check" in done.stderr
