@@ -104,6 +104,8 @@ static const struct saved_field summary_fields[] = {
     { "repeated_jobs", SAVED_MEASURED, IF_SET(summary, jobs.repeated) },
     { "skipped_jobs", SAVED_MEASURED, IF_SET(summary, jobs.skipped) },
     { SUMMARY_APP_KEY, SAVED_COUNT, IF_SET(summary, app.downtime_us) },
+    { "lost_jobs", SAVED_MEASURED, IF_SET(summary, app.lost_jobs) },
+    { "duplicate_jobs", SAVED_COUNT, IF_SET(summary, app.duplicate_jobs) },
     { "app_downtime_goes_on", SAVED_FLAG, IF_SET(summary, app.goes_on) },
     { "downtime_goes_on", SAVED_FLAG, IF_SET(summary, goes_on[SUMMARY_DOWNTIME]) },
     { "downtime_is_lower_bound", SAVED_FLAG, IF_SET(summary, is_lower_bound) },
@@ -128,6 +130,7 @@ static const struct saved_field told_summary_fields[] = {
     { "split_brain_busy", SAVED_FLAG, IF_SET(summary, is_busy[SUMMARY_SPLIT_BRAIN]) },
     { "has_jobs", SAVED_FLAG, IF_SET(summary, jobs.applies) },
     { "has_app", SAVED_FLAG, IF_SET(summary, app.is_measured) },
+    { "has_app_jobs", SAVED_FLAG, IF_SET(summary, app.has_jobs) },
     { "app_downtime_busy", SAVED_FLAG, IF_SET(summary, app.is_busy) },
     { "core_wait_us", SAVED_COUNT, IF_SET(summary, core_wait_us) },
     { 0 },
@@ -231,6 +234,10 @@ static void write_summary(struct writer *out, const struct summary *summary) {
 
     if (summary->app.is_measured)
         writer_measured(out, SUMMARY_APP_KEY, summary->app.downtime_us);
+    if (summary->app.has_jobs) {
+        writer_measured(out, "lost_jobs", summary->app.lost_jobs);
+        writer_measured(out, "duplicate_jobs", summary->app.duplicate_jobs);
+    }
     if (summary->app.goes_on)
         writer_bool(out, "app_downtime_goes_on", true);
     if (summary->goes_on[SUMMARY_DOWNTIME])

@@ -107,6 +107,11 @@ static int64_t rank_in(const struct table_maker *self, const struct entry *entry
         const int64_t count = column == REPEATED_COLUMN ? jobs.repeated : jobs.skipped;
         return jobs.applies ? count : SUMMARY_UNMEASURED;
     }
+    if (column == LOST_JOBS_COLUMN || column == DUPLICATE_JOBS_COLUMN) {
+        const struct app_summary app = summary_in(self, entry, column).app;
+        const int64_t count = column == LOST_JOBS_COLUMN ? app.lost_jobs : app.duplicate_jobs;
+        return app.has_jobs ? count : SUMMARY_UNMEASURED;
+    }
     if (column != FIGURE_COLUMN) {
         const struct summary summary = summary_in(self, entry, column);
         return rank_of(&summary, number_in(column));
@@ -179,6 +184,10 @@ static const char *heading_of(const struct table_maker *self, int column) {
         return "repeated jobs";
     case SKIPPED_COLUMN:
         return "skipped jobs";
+    case LOST_JOBS_COLUMN:
+        return "lost jobs";
+    case DUPLICATE_JOBS_COLUMN:
+        return "duplicate jobs";
     case FIGURE_COLUMN:
         return self->style->figure_heading;
     default:
@@ -369,6 +378,13 @@ static void finish_table(struct table_maker *self, const struct results *results
                          struct document *document) {
     for (struct entry_group group = { 0 }; table_next_group(results, &group);)
         add_rows(self, &group, group.count < runs ? document : NULL);
+
+    if (has_column(self, APP_COLUMN) && has_column(self, SUMMARY_LOST_WRITES))
+        document_add(
+            document, BLOCK_REMARK, "lost writes: Those of ringleader's own clients%s.",
+            has_column(self, DUPLICATE_JOBS_COLUMN)
+                ? ""
+                : ", not of your application. To count its jobs, give --begins and --ends");
 
     add_store_table(self, results, document);
     add_legend(self, document);

@@ -38,7 +38,7 @@ static const struct lane_look usual_looks[LANE_STATE_COUNT] = {
     [LANE_SPLIT_BRAIN] = { "split", "#", "split brain", BAR_FULL },
     [LANE_TWO_CLAIMS] = { "split", "#", "two nodes claim the lead", BAR_FULL },
     [LANE_SERVED] = { "writes", "━", "application served", BAR_LOW },
-    [LANE_UNSERVED] = { "downtime", "░", "application not served", BAR_FULL },
+    [LANE_UNSERVED] = { "downtime", "░", "application down or degraded", BAR_FULL },
 };
 
 static const struct trace_header *header_of(const struct plot *self) {

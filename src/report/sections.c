@@ -205,8 +205,15 @@ void sections_add_numbers(struct document *document, const struct summary *summa
 
     const struct summary of_app = summary_of_app(summary);
     if (summary->app.is_measured)
-        add_number(document, &of_app, SUMMARY_DOWNTIME, "App downtime",
-                   "The total time in which the application was not served.");
+        add_number(
+            document, &of_app, SUMMARY_DOWNTIME, "App downtime",
+            "The total time in which the application was not served, or was below its baseline.");
+
+    struct text jobs = text_local(100);
+    summary_describe_jobs(summary, " and ", &jobs);
+    if (summary->app.has_jobs)
+        document_add(document, BLOCK_PARAGRAPH, "The application had %s.",
+                     jobs.data + strlen(" and "));
 
     sections_add_busy(document, BLOCK_PARAGRAPH, summary);
     if (report->add_notes != NULL)

@@ -50,6 +50,7 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
 #include "systems/workload/application.h"
+#include "systems/workload/job_history.h"
 #include "systems/workload/clients.h"
 #include "systems/workload/service.h"
 #include "systems/workload/workload.h"
@@ -73,6 +74,7 @@ struct system {
     struct log_scanner logs;
     struct impact_counter impacts;
     bool has_work; /* otherwise `service` is all zero */
+    struct job_history app_jobs;
     struct service service;
 
     bool has_input[SANDBOXES_MAX]; /* there may be frames or lines of it */
@@ -828,6 +830,7 @@ static struct system *new_system(const struct trace_header *header,
     workload_init(&self->workload, &self->members, &self->network, &self->base.sink);
     startup_init(&self->startup, &self->host, &self->actions, &self->workload,
                  self->has_work ? &self->service : NULL);
+    self->startup.application.jobs = &self->app_jobs;
     return self;
 }
 

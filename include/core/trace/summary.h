@@ -70,7 +70,22 @@ enum leadership {
     LEADERSHIP_SHARED,  /* "no failover": many lead, so none has to take over, and some are left */
 };
 
-/* The downtime of an application that uses the cluster.  It is all zero without one. */
+/* How an application falls short of its baseline. */
+enum app_symptom {
+    APP_SYMPTOM_STOPPED, /* it is not served */
+    APP_SYMPTOM_GAPS,    /* it is served, but stalls again and again */
+    APP_SYMPTOM_SLOW,
+    APP_SYMPTOM_ERRORS, /* too many requests fail */
+    APP_SYMPTOM_SILENT, /* one of its processes no longer works */
+};
+
+struct app_metrics {
+    double throughput; /* successes per second */
+    double error_rate; /* of its requests, from 0 to 1 */
+    int64_t longest_gap_us;
+};
+
+/* An application that uses the cluster.  It is all zero without one, or without its baseline. */
 #define SUMMARY_APP_NAME "app downtime"
 #define SUMMARY_APP_KEY "app_downtime_us"
 struct app_summary {
@@ -78,9 +93,16 @@ struct app_summary {
     bool goes_on, is_busy; /* as in struct summary */
     int64_t downtime_us;   /* the total */
 
-    /* Its worst outage, and the cluster's at that time. */
-    int64_t worst_us, cluster_down_us;
+    bool has_jobs;
+    int64_t lost_jobs; /* may be SUMMARY_UNMEASURED */
+    int64_t duplicate_jobs;
+
+    /* Its worst outage. */
+    int64_t worst_us;
     int64_t missed_limit_us; /* it was not back although the cluster served so long; else 0 */
+    enum app_symptom symptom;
+    uint8_t silent_source; /* see systems/subject/trace/app_baseline.h */
+    struct app_metrics before, after;
 };
 
 /* How many scheduled jobs were finished more than once, and how many never. */
@@ -185,9 +207,12 @@ enum summary_style {
  * A provisional downtime is followed by "so far", and a time that has not ended by
  * SUMMARY_GOES_ON.  `style` is a sum of enum summary_style. */
 void summary_describe(const struct summary *self, unsigned style, struct text *out);
-/* Writes "2 repeated jobs" and "no skipped job", each after `separator`, as far as they are
- * measured. */
+/* Writes "2 repeated jobs" and "no skipped job", or an application's lost and duplicate jobs, each
+ * after `separator`, as far as they are measured. */
 void summary_describe_jobs(const struct summary *self, const char *separator, struct text *out);
+/* Writes "your application had 3.2 s of downtime", or that it had none or had not recovered, and
+ * the jobs that it has lost or duplicated.  Requires self->is_measured. */
+void summary_describe_app(const struct app_summary *self, struct text *out);
 /* Writes "134 of 551 acknowledged writes lost", "none of 551 acknowledged writes lost" or "551
  * acknowledged writes, not read back".  Writes nothing without counts_writes. */
 void summary_describe_writes(const struct summary *self, struct text *out);

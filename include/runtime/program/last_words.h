@@ -29,6 +29,9 @@ struct last_words {
     char place[LAST_WORDS_PLACE_BYTES]; /* for the next line that is not indented */
 };
 
+/* Does the line name an error?  "KeyError: 'term'" does, but not a frame: "main.onError(0x1)". */
+bool last_words_names_error(const char *line);
+
 /* Takes one or more whole lines, of which the last needs no newline.  Hide secrets first. */
 void last_words_take(struct last_words *self, const char *lines, size_t length);
 

@@ -42,6 +42,10 @@ struct unfinished {
 
     /* Another, which starts the final check of the nodes that it names; or NULL. */
     const struct command_info *member_check;
+
+    /* What is wrong just now, to follow the text of any wait: "; the app waits on A", or "". */
+    char trouble[EVENT_TEXT_BYTES];
+    bool is_urgent; /* see struct session_wait */
 };
 
 /* The folder in which the nodes keep their logs. */

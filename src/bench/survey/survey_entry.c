@@ -17,6 +17,7 @@
 #include "core/trace/summary.h"
 #include "runtime/io/writer.h"
 #include "systems/subject/judge/properties.h"
+#include "systems/subject/report/app_report.h"
 #include "systems/subject/session/stores.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/action.h"
@@ -179,10 +180,13 @@ static void describe_system(const struct campaign_run *run, struct entry *entry,
         entry->figure[SURVEY_FAILED_BY] = SUMMARY_LOST_WRITES;
     if (violated == PROPERTY_S2 && entry->summary.split_brain_us > 0)
         entry->figure[SURVEY_FAILED_BY] = SUMMARY_SPLIT_BRAIN;
-    if (violated == PROPERTY_A1)
+    const bool is_by_app =
+        violated == PROPERTY_A1 ||
+        (entry->summary.app.has_jobs && (violated == PROPERTY_J1 || violated == PROPERTY_J2));
+    if (is_by_app)
         entry->figure[SURVEY_FAILED_BY] = SURVEY_BY_APP;
 
-    run_explain(run, violated == PROPERTY_A1 ? &words->remedies : &words->remarks);
+    run_explain(run, is_by_app ? &words->remedies : &words->remarks);
     summary_describe_mishaps(&entry->summary, "", &words->remarks);
     describe_versions(run, &words->remarks);
     describe_hidden(run, &words->remarks);
@@ -235,7 +239,7 @@ static void take_numbers(const struct survey_row *row, struct entry *entry) {
 
     const struct phase_evidence *failover = &row->phase[PHASE_FAILOVER];
     const struct fault_survey *fault = row->plan.fault->survey;
-    if (row->was_down_at_repair || failover->gap != GAP_NONE)
+    if (row->was_down_at_repair || (failover->gap != GAP_NONE && failover->gap != GAP_APP))
         mark_lower_bounds(summary, failover, row->was_down_at_repair);
     if (entry->has_store && row->repair_us != TIME_NEVER &&
         (failover->gap == GAP_STORE || (fault->is_total && fault->course == COURSE_LASTING)))
@@ -246,7 +250,8 @@ static void take_numbers(const struct survey_row *row, struct entry *entry) {
 static void describe_missed_phases(const struct campaign_run *run, struct advice *words) {
     const struct survey_row *row = run->own;
     for (enum survey_phase phase = 0; phase < SURVEY_PHASES; phase++) {
-        if (row->phase[phase].gap == GAP_NONE || row->phase[phase].gap == GAP_SAFETY)
+        const enum phase_gap gap = row->phase[phase].gap;
+        if (gap == GAP_NONE || gap == GAP_SAFETY || gap == GAP_APP)
             continue;
 
         const bool is_reason =
@@ -297,7 +302,8 @@ static void replace_words(struct results *results, const struct campaign_run *ru
 
     struct text details = text_local(WORDS_BYTES);
     describe_details(row, &details);
-    describe_jobs(run, &details);
+    if (!entry->summary.app.has_jobs)
+        describe_jobs(run, &details);
 
     const char *of_run = survey_row_is_of_service(row) ? "" : entry->remarks;
     entry->remarks = entry->advice = "";
@@ -328,7 +334,10 @@ static void note_caveats(struct results *results, const struct campaign_run *run
         text_add(&note, verdict_caveat(&run->result.verdict));
 
     text_add_char(&note, '\n');
-    jobs_describe_caveat(&system_state(&run->result.account)->jobs, work, &note);
+    if (system_setup(&run->spec.header)->has_app)
+        app_report_describe_caveats(&system_state(&run->result.account)->app, &note);
+    else
+        jobs_describe_caveat(&system_state(&run->result.account)->jobs, work, &note);
     results_add_lines(results, &results->notes, note.data);
 }
 
@@ -405,8 +414,10 @@ void survey_entry_plan(struct results *results, const struct trace_header *heade
         *columns |= 1 << SUMMARY_LOST_WRITES;
     if (setup->has_app)
         *columns |= 1 << APP_COLUMN;
+    if (setup->has_app && setup->begins[0] != '\0')
+        *columns |= 1 << LOST_JOBS_COLUMN;
     if (setup->groups.has_job)
-        *columns |= 1 << REPEATED_COLUMN;
+        *columns |= 1 << (setup->has_app ? DUPLICATE_JOBS_COLUMN : REPEATED_COLUMN);
     if (setup->groups.has_job && setup->every_us > 0)
         *columns |= 1 << SKIPPED_COLUMN;
 

@@ -95,6 +95,8 @@ static void describe_missed(const struct survey_row *row, enum survey_phase whic
 
     if (phase->gap == GAP_SAFETY)
         text_add(out, "a property was violated");
+    else if (phase->gap == GAP_APP)
+        text_add(out, phase->problem);
     else if (phase->gap == GAP_SHUTDOWN)
         text_addf(out, "%s did not shut down within %s", short_names(row->targets).data,
                   waited.data);
@@ -170,7 +172,7 @@ void evidence_describe_calls(const struct survey_row *row, struct text *out) {
 void evidence_advise(const struct survey_row *row, enum survey_phase phase, struct text *out) {
     const struct phase_evidence *missed = &row->phase[phase];
     if (missed->result != PHASE_INCONCLUSIVE || missed->gap == GAP_SAFETY ||
-        missed->gap == GAP_UPGRADE)
+        missed->gap == GAP_UPGRADE || missed->gap == GAP_APP)
         return;
 
     if (missed->was_overloaded || missed->gap == GAP_STORE)

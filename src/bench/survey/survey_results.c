@@ -110,9 +110,8 @@ static void describe_worst(const struct entry *worst, struct text *out) {
     else if (worst->figure[SURVEY_FAILED_BY] == SUMMARY_SPLIT_BRAIN)
         text_addf(out, "%s caused %s of split brain", fault,
                   summary_cell(summary, SUMMARY_SPLIT_BRAIN).data);
-    else if (worst->figure[SURVEY_FAILED_BY] == SURVEY_BY_APP ||
-             (worst->exit == EXIT_HOLDS &&
-              (summary->app.downtime_us > 0 || summary->downtime_us > 0)))
+    else if (worst->exit == EXIT_HOLDS &&
+             (summary->app.downtime_us > 0 || summary->downtime_us > 0))
         describe_downtime(worst, is_baseline ? "the run without any fault" : fault, out);
     else if (worst->cause == CAUSE_NOT_STARTED || worst->exit == EXIT_USAGE)
         text_add(out, worst->reason);
@@ -146,6 +145,34 @@ static void add_worst_of_store(const struct results *results, struct text *out) 
     text_addf(out, " in the row %s", worst->group);
 }
 
+static int64_t app_rank(const struct entry *entry) {
+    const struct app_summary *app = &entry->summary.app;
+    return 2 * app->goes_on + (app->lost_jobs > 0 || app->duplicate_jobs > 0);
+}
+
+/* The user came for the application, even if the worst is the cluster's doing. */
+static void add_worst_of_app(const struct results *results, const struct entry *worst,
+                             struct text *out) {
+    const struct entry *found = NULL;
+    for (size_t i = 0; i < results->count; i++) {
+        const struct entry *entry = results->entry[i];
+        if (entry->summary.app.is_measured &&
+            (found == NULL || app_rank(entry) > app_rank(found) ||
+             (app_rank(entry) == app_rank(found) &&
+              entry->summary.app.downtime_us > found->summary.app.downtime_us)))
+            found = entry;
+    }
+
+    if (found == NULL || worst->figure[SURVEY_FAILED_BY] == SURVEY_BY_APP ||
+        (worst->exit == EXIT_HOLDS && worst->summary.app.downtime_us > 0 && app_rank(found) == 0))
+        return;
+
+    text_add(out, "; ");
+    if (found != worst && (found->summary.app.downtime_us > 0 || app_rank(found) > 0))
+        text_addf(out, "in the row %s, ", found->group);
+    summary_describe_app(&found->summary.app, out);
+}
+
 static int conclude(const struct results *results, struct text *reason) {
     const struct entry *worst = survey_worst_entry(results);
     if (worst == NULL) {
@@ -161,6 +188,7 @@ static int conclude(const struct results *results, struct text *reason) {
     if (worst->exit != EXIT_HOLDS && worst->figure[SURVEY_FAILED_BY] != SURVEY_BY_APP &&
         results_next_line(&advice, &remedy))
         text_addf(reason, "; %s", remedy.data);
+    add_worst_of_app(results, worst, reason);
 
     return EXIT_HOLDS;
 }

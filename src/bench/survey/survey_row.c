@@ -12,7 +12,7 @@
 #include "core/trace/kinds.h"
 #include "core/trace/state.h"
 #include "core/trace/summary.h"
-#include "systems/subject/judge/properties.h"
+#include "systems/subject/judge/judge_app.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/commands.h"
@@ -246,8 +246,11 @@ static void record_goal(const struct row_step *self, const struct phase_evidence
 
     if (goal->lacks_takeover && self->fault->scope != FOR_REPLICAS)
         text_addf(&lines, "expect leader in others within %s\n", limit.data);
-    text_addf(&lines, "expect %s within %s\n", goal->needs_health ? "steady" : "served",
-              limit.data);
+    if (self->system->app.exists)
+        text_addf(&lines, "expect served within %s\nwait app settled\n", limit.data);
+    if (goal->needs_health || !self->system->app.exists)
+        text_addf(&lines, "expect %s within %s\n", goal->needs_health ? "steady" : "served",
+                  limit.data);
     if (goal->needs_health && !self->system->has_roles_by_work)
         text_addf(&lines, "expect ready within %s\n", limit.data);
 
@@ -280,10 +283,35 @@ static const char *awaited(const struct row_step *self, const struct phase_evide
     return phase->has_served ? "late effects" : "steady service";
 }
 
+/* Ends a phase in which the cluster has done its part.  The fault is held meanwhile, since a repair
+ * would reset the connections on which an application hangs. */
+static bool await_app(const struct row_step *self, struct phase_evidence *phase) {
+    const struct app *app = &self->system->app;
+    const int64_t last_us = app_deadline_us(app, phase->cluster_us);
+    if (!app->exists || app->condition == APP_RECOVERED)
+        return end_phase(self, phase, PHASE_PASSED);
+    if (self->now_us < last_us)
+        return wait_for(self, "your application to recover", TIME_NEVER);
+
+    const bool has_failed = app_has_failed(app);
+    if (has_failed && !app_outage_fails(app, &app->last))
+        return end_phase(self, phase,
+                         PHASE_NOT_REACHED); /* an earlier outage has decided the row */
+
+    const struct own_reason *doubt = judge_app_doubt(app, self->now_us);
+    phase->gap = GAP_APP;
+    text_copy(phase->problem, sizeof phase->problem,
+              doubt != NULL ? doubt->doubt : "your application did not recover");
+    return end_phase(self, phase,
+                     has_failed && !self->monitor->is_in_doubt ? PHASE_FAILED : PHASE_INCONCLUSIVE);
+}
+
 /* Waits until the goal is met or the deadline has passed, and then ends the phase. */
 static bool await(const struct row_step *self, struct phase_evidence *phase,
                   struct phase_goal goal) {
     const struct streak *streak = &phase->served;
+    if (phase->cluster_us > 0)
+        return await_app(self, phase);
     if (goal.needs_health)
         observe_health(self, phase);
 
@@ -317,7 +345,8 @@ static bool await(const struct row_step *self, struct phase_evidence *phase,
         return miss_deadline(self, phase, find_gap(self, phase, is_served));
 
     note_unhealthy(self, phase, SET_EMPTY);
-    return end_phase(self, phase, PHASE_PASSED);
+    phase->cluster_us = self->now_us;
+    return await_app(self, phase);
 }
 
 /* ---- baseline ---- */
@@ -377,8 +406,8 @@ static bool inject(const struct row_step *self) {
         survey_fault_add_beginning(row->plan.fault, words, &statements);
 
     /* Each job may have a lock of its own, whose lease no takeover would reveal. */
-    const bool hides_lease = self->setup->groups.has_job && self->setup->is_failover_assumed &&
-                             self->fault->target == NULL &&
+    const bool hides_lease = self->setup->groups.has_job && !self->setup->has_app &&
+                             self->setup->is_failover_assumed && self->fault->target == NULL &&
                              self->fault->proof != IMPACT_NODES_STOPPED;
     row->observation_us = hides_lease ? soak_us(self) : detection_us(self);
 
@@ -504,17 +533,11 @@ static bool is_down(const struct row_step *self) {
     return !state_goes_by_work(self->state) || work_cost(&self->system->work, self->now_us).is_down;
 }
 
-/* A repair would reset the connections on which an application hangs, and so hide that. */
 static bool hold_fault(const struct row_step *self) {
     struct survey_row *row = self->row;
-    const struct app *app = &self->system->app;
     const int64_t until_us = row->phase[PHASE_FAULT].from_us + row->plan.fault_time_us;
     if (self->now_us < until_us)
         return wait_for(self, "the end of the fault", until_us);
-
-    if (app->exists && self->state->broken[PROPERTY_A1] == 0 &&
-        !app_has_settled(app, row->phase[PHASE_FAILOVER].from_us, self->now_us))
-        return wait_for(self, "your application to be served", TIME_NEVER);
 
     row->was_down_at_repair = survey_fault_repair(row->plan.fault)[0] != '\0' && is_down(self);
     return true;

@@ -52,6 +52,7 @@ enum phase_gap {
     GAP_SHUTDOWN,  /* a node did not stop */
     GAP_UPGRADE,   /* an upgrade has not had its effect; see `problem` */
     GAP_SAFETY,    /* a property was violated in the baseline */
+    GAP_APP,       /* the application did not recover, or cannot be checked; see `problem` */
     GAP_TOO_SHORT, /* the last step took longer than the fault was observed */
 };
 
@@ -63,13 +64,14 @@ struct phase_evidence {
     bool was_overloaded;  /* the wait for a core exceeded the longest extension */
     struct streak served; /* the last one */
     bool has_served;      /* some streak has lasted a whole window */
+    int64_t cluster_us;   /* since when only the application is awaited, or 0 */
 
     uint8_t leader, successor; /* when it began, and the first other one; each may be NODE_NONE */
     int64_t takeover_us;       /* when the successor was first seen */
 
     struct node_set checked, unhealthy;
     struct member_health member[NODES_MAX];
-    char problem[SURVEY_PROBLEM_BYTES]; /* of GAP_SERVICE, _STORE, _HEALTH, _UPGRADE; untrusted */
+    char problem[SURVEY_PROBLEM_BYTES]; /* untrusted */
 };
 
 /* An action of the system's file that stands for an operator.  `nodes` is empty if none ran. */

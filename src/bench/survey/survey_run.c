@@ -67,7 +67,7 @@ static void choose_link(struct survey_observer *self, struct run *run) {
 static void report_phase(const struct survey_row *row, enum survey_phase which, struct run *run) {
     const struct phase_evidence *phase = &row->phase[which];
     if ((phase->result != PHASE_PASSED && phase->result != PHASE_FAILED) ||
-        phase->gap == GAP_SAFETY)
+        phase->gap == GAP_SAFETY || phase->gap == GAP_APP)
         return;
 
     struct text evidence = text_local(EVENT_TEXT_BYTES);

@@ -26,6 +26,7 @@
 #include "core/trace/property.h"
 #include "core/trace/summary.h"
 #include "systems/subject/session/machine_probe.h"
+#include "systems/subject/report/app_report.h"
 #include "systems/subject/trace/job_words.h"
 #include "systems/subject/trace/state.h"
 
@@ -298,7 +299,10 @@ static void count_mishaps(int64_t *total, const struct run_result *result) {
 static void note_unchecked_jobs(struct results *results, const struct run_result *result) {
     const struct system_state *own = system_state(&result->account);
     struct text caveat = text_local(REMARKS_BYTES);
-    jobs_describe_caveat(&own->jobs, &own->work, &caveat);
+    if (own->app.exists)
+        app_report_describe_caveats(&own->app, &caveat);
+    else
+        jobs_describe_caveat(&own->jobs, &own->work, &caveat);
     results_add_lines(results, &results->notes, caveat.data);
 }
 

@@ -257,6 +257,10 @@ static void describe_cause(const struct verdict *self, const char *file, struct 
     switch (self->cause) {
     case CAUSE_HELD:
         describe_success(self, out);
+        if (self->summary.app.is_measured) {
+            text_add(out, "; ");
+            summary_describe_app(&self->summary.app, out);
+        }
         break;
     case CAUSE_VIOLATION:
     case CAUSE_EXPECTATION:

@@ -331,11 +331,28 @@ static void add_jobs(int64_t count, const char *how, const char *separator, stru
 }
 
 void summary_describe_jobs(const struct summary *self, const char *separator, struct text *out) {
-    if (!self->jobs.applies)
-        return;
+    if (self->jobs.applies) {
+        add_jobs(self->jobs.repeated, "repeated", separator, out);
+        add_jobs(self->jobs.skipped, "skipped", separator, out);
+    } else if (self->app.has_jobs) {
+        add_jobs(self->app.lost_jobs, "lost", separator, out);
+        add_jobs(self->app.duplicate_jobs, "duplicate", separator, out);
+    }
+}
 
-    add_jobs(self->jobs.repeated, "repeated", separator, out);
-    add_jobs(self->jobs.skipped, "skipped", separator, out);
+void summary_describe_app(const struct app_summary *self, struct text *out) {
+    if (self->goes_on)
+        text_add(out, "your application had not recovered");
+    else if (self->downtime_us == 0)
+        text_add(out, "your application had no downtime");
+    else
+        text_addf(out, "your application had %s%s of downtime",
+                  summary_time(self->downtime_us).data, self->is_busy ? SUMMARY_BUSY_MARK : "");
+
+    if (self->lost_jobs > 0)
+        add_jobs(self->lost_jobs, "lost", ", ", out);
+    if (self->duplicate_jobs > 0)
+        add_jobs(self->duplicate_jobs, "duplicate", ", ", out);
 }
 
 void summary_describe(const struct summary *self, unsigned style, struct text *out) {

@@ -22,8 +22,7 @@ static bool has_words(const char *line) {
     return false;
 }
 
-/* "KeyError: 'term'" does, but not a frame such as "main.onError(0x1)". */
-static bool names_error(const char *line) {
+bool last_words_names_error(const char *line) {
     static const char *const words[] = { "error", "exception", "panic", "panicked", "fatal" };
     for (size_t i = 0; i < COUNT_OF(words); i++) {
         const char *rest = line;
@@ -112,7 +111,7 @@ static void take_statement(struct last_words *self, bool is_error) {
 /* The line is not empty, and has no blanks at its end. */
 static void take_line(struct last_words *self, const char *line) {
     const bool is_indented = isspace((unsigned char)line[0]);
-    const bool is_heading = line[strlen(line) - 1] == ':', is_error = names_error(line);
+    const bool is_heading = line[strlen(line) - 1] == ':', is_error = last_words_names_error(line);
     const bool is_statement =
         !is_indented && has_words(line) && !is_closing_remark(line) && (is_error || !is_heading);
     const bool continues = is_statement && self->error_goes_on && !is_error;

@@ -171,6 +171,8 @@ bool session_wait(const struct session *self, struct session_wait *out) {
     if (self->engine.cluster == NULL || self->engine.stopped || !describe(self, out, &what))
         return false;
 
-    out->is_urgent = engine_describe_delay(&self->engine, &what);
+    const struct unfinished unfinished = session_unfinished(self);
+    out->is_urgent = engine_describe_delay(&self->engine, &what) || unfinished.is_urgent;
+    text_add(&what, unfinished.trouble);
     return true;
 }

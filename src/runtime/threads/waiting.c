@@ -89,6 +89,22 @@ static struct terminal_extent terminal_size(void) {
     return (struct terminal_extent){ USUAL_ROWS, USUAL_COLUMNS };
 }
 
+/* Appends a line, cut to the width, and returns the number of rows that it adds below.  An error at
+ * its end must not be cut off, so the part after the last "; " that fits may take a second row. */
+static int add_fitted(const char *line, int columns, bool may_continue, struct text *out) {
+    const size_t fits = text_fit(line, columns - 1);
+    const char *rest = NULL;
+    for (const char *at = line; may_continue && line[fits] != '\0' && at < line + fits; at++)
+        rest = text_starts(at, "; ") ? at : rest;
+
+    text_add_n(out, line, rest != NULL ? (size_t)(rest - line) : fits);
+    if (rest == NULL)
+        return 0;
+
+    text_add(out, ERASE_RIGHT "\r\n");
+    return 1 + add_fitted(text_temp("   %s", rest + 1), columns, false, out);
+}
+
 /* Appends a row for each task, and returns the number of rows.  They take at most half of the
  * screen, so that the results above stay visible. */
 static int add_task_rows(struct terminal_extent size, struct text *out) {
@@ -105,8 +121,7 @@ static int add_task_rows(struct terminal_extent size, struct text *out) {
         const char *row =
             hidden > 0 ? text_temp("  and %d more", hidden) : text_temp("  %.*s", (int)bytes, task);
         text_add(out, ERASE_RIGHT "\r\n");
-        text_add_n(out, row, text_fit(row, size.columns - 1));
-        rows++;
+        rows += 1 + add_fitted(row, size.columns, rows + 3 < size.rows / 2, out);
     }
 
     return rows;
@@ -118,9 +133,9 @@ static void draw(const char *words) {
     const struct terminal_extent size = terminal_size();
     struct text screen = text_local(LINE_BYTES + 2 * WAITING_TASKS_BYTES);
     text_add(&screen, "\r");
-    text_add_n(&screen, words, text_fit(words, size.columns - 1));
+    int rows = add_fitted(words, size.columns, true, &screen);
 
-    const int rows = add_task_rows(size, &screen);
+    rows += add_task_rows(size, &screen);
     text_add(&screen, ERASE_BELOW);
     for (int i = 0; i < rows; i++)
         text_add(&screen, "\r" CURSOR_UP);

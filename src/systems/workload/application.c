@@ -4,21 +4,29 @@
 #include <string.h>
 
 #include "core/base/node.h"
+#include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/ring/ring.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/kinds.h"
+#include "runtime/program/last_words.h"
 #include "systems/node/query.h"
+#include "systems/subject/trace/app.h"
+#include "systems/subject/trace/app_baseline.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/workload/copy_output.h"
+#include "systems/workload/job_history.h"
+#include "systems/workload/patterns.h"
+#include "systems/workload/repeats.h"
 
-#define SERVED_EVERY_US (80 * US_PER_MS) /* these two are the least times between such events */
-#define UNSERVED_EVERY_US (500 * US_PER_MS)
-#define LEARN_US (2 * US_PER_S)  /* its rhythm is watched at least so long */
+#define FLUSH_EVERY_US (80 * US_PER_MS) /* these two are the least times between such events */
+#define STATUS_EVERY_US (500 * US_PER_MS)
 #define START_US (60 * US_PER_S) /* it has so long to be served, or --set patience if longer */
-enum { LEARN_COUNT = 3, EXITS_MOST = 3 };
+/* One of several processes has started once it works, or has run for so long without an exit. */
+#define PROCESS_START_US (10 * US_PER_S)
+enum { EXITS_MOST = 3 };
 
 static struct ring *ring_of(const struct application *self) {
     return &self->host->sim.ring;
@@ -33,60 +41,138 @@ static int64_t take_time_us(const struct application *self, const char **at) {
     return copy_output_cluster_us(copy_output_take_number(at), ring_of(self)->now_us);
 }
 
-/* ---- lines ---- */
+/* ---- events ---- */
 
-static void on_served(struct application *self, int64_t served_us, bool is_ready) {
-    /* What it prints at a good start comes again after each exit, and is no error either. */
-    repeats_clear(&self->printed, !is_ready && (self->rhythm.count > 0 || self->exits == 0));
-    repeats_clear(&self->refused, false);
-    if (served_us < self->served_us + SERVED_EVERY_US)
-        return;
-
-    self->served_us = served_us;
-    if (!is_ready)
-        app_rhythm_add(&self->rhythm, served_us);
-
+static struct event event_of(const struct application *self, enum system_event_kind kind,
+                             uint8_t source, int64_t happened_us) {
     struct event event;
-    system_event_make(&event, ring_of(self)->now_us, SYSTEM_EVENT_APP_SERVED, NODE_NONE);
-    system_event(&event)->printed_us = served_us;
-    ring_emit(ring_of(self), &event);
+    system_event_make(&event, ring_of(self)->now_us, kind, NODE_NONE);
+    system_event(&event)->app_source = source;
+    system_event(&event)->printed_us = happened_us;
+    return event;
 }
 
-/* All that has happened until clock_us is reported. */
-static void on_clock(struct application *self, int64_t clock_us) {
-    const int64_t gap_us = clock_us - self->served_us;
-    if (gap_us <= app_rhythm_idle_us(&self->rhythm, setup_of(self)->idle_us) ||
-        clock_us < self->unserved_us + UNSERVED_EVERY_US)
-        return;
+/* The state measures the same baseline from the same events. */
+static void emit(struct application *self, struct event *event, bool is_ready) {
+    if (!is_ready)
+        app_baseline_event(&self->baseline, event);
+    ring_emit(ring_of(self), event);
+}
 
-    struct event event;
+static void flush(struct application *self, enum system_event_kind kind, bool is_ready) {
+    for (uint8_t i = 0; i < APP_SOURCES; i++) {
+        struct pending_count *pending =
+            kind == SYSTEM_EVENT_APP_SERVED ? &self->source[i].served : &self->source[i].failed;
+        if (pending->count == 0)
+            continue;
+
+        struct event event = event_of(self, kind, i, pending->last_us);
+        system_event(&event)->app_count = pending->count;
+        emit(self, &event, is_ready);
+        pending->count = 0;
+    }
+}
+
+static void emit_status(struct application *self, int64_t clock_us) {
+    struct event event = event_of(self, SYSTEM_EVENT_APP_STATUS, 0, clock_us);
     struct system_event *own = system_event(&event);
-    system_event_make(&event, ring_of(self)->now_us, SYSTEM_EVENT_APP_UNSERVED, NODE_NONE);
-    own->printed_us = self->unserved_us = clock_us;
+    struct app_status *status = app_status(&event);
+    int64_t served_us = 0;
 
-    const char *printed = repeats_find(&self->printed, clock_us);
-    const char *refused = repeats_find(&self->refused, clock_us);
-    own->is_of_request = printed[0] == '\0' && refused[0] != '\0';
-    text_copy(event.own_text, sizeof event.own_text, own->is_of_request ? refused : printed);
+    /* What the application prints says more than the failure of a request. */
+    for (uint8_t i = 0; i < APP_SOURCES; i++) {
+        const char *line = repeats_find(&self->source[i].errors, clock_us);
+        served_us = time_max(served_us, self->source[i].served.last_us);
+        if (line[0] != '\0' && !last_words_names_error(status->error) &&
+            (status->error[0] == '\0' || i != APP_REQUESTS)) {
+            text_copy(status->error, sizeof status->error, line);
+            own->is_of_request = i == APP_REQUESTS;
+        }
+    }
 
     /* One that gives up each try with an error does not lack a timeout. */
     const bool retries =
-        event.own_text[0] != '\0' && clock_us - self->awaited_since_us < gap_us / 2;
+        status->error[0] != '\0' && clock_us - self->awaited_since_us < (clock_us - served_us) / 2;
     own->server = retries ? NODE_NONE : self->awaited;
+    text_copy(status->oldest_job, sizeof status->oldest_job, job_history_oldest_open(self->jobs));
     ring_emit(ring_of(self), &event);
 }
 
-static void on_exit_line(struct application *self, const char *at) {
-    struct event event;
-    system_event_make(&event, ring_of(self)->now_us, SYSTEM_EVENT_APP_EXIT, NODE_NONE);
-    system_event(&event)->exit_status = (uint8_t)copy_output_take_number(&at);
-    system_event(&event)->printed_us = take_time_us(self, &at);
+/* ---- lines ---- */
+
+/* All that has happened until clock_us is reported. */
+static void on_clock(struct application *self, int64_t clock_us, bool is_ready) {
+    if (clock_us < self->flushed_us + FLUSH_EVERY_US)
+        return;
+
+    self->flushed_us = clock_us;
+    flush(self, SYSTEM_EVENT_APP_ERROR, is_ready);
+    flush(self, SYSTEM_EVENT_APP_SERVED, is_ready);
+    if (is_ready && clock_us >= self->status_us + STATUS_EVERY_US) {
+        self->status_us = clock_us;
+        emit_status(self, clock_us);
+    }
+}
+
+static void add_pending(struct pending_count *self, int64_t count, int64_t t_us) {
+    self->count += (uint32_t)count;
+    self->last_us = t_us;
+}
+
+static void on_served(struct application *self, uint8_t source, int64_t count, int64_t served_us,
+                      bool is_ready) {
+    /* What it prints at a good start comes again after each exit, and is no error either. */
+    for (uint8_t i = 0; i < APP_SOURCES && !is_ready; i++)
+        repeats_clear(&self->source[i].errors,
+                      i != APP_REQUESTS &&
+                          (self->baseline.source[i].count > 0 || self->source[i].exits == 0));
+    add_pending(&self->source[source].served, count, served_us);
+}
+
+static void on_work(struct application *self, uint8_t source, const char *at, bool is_ready) {
+    const int64_t kind = copy_output_take_number(&at);
+    struct event event = event_of(self, SYSTEM_EVENT_APP_JOB, source, take_time_us(self, &at));
+    struct system_event *own = system_event(&event);
+    const int64_t merged = copy_output_take_number(&at);
+    if (kind < WORK_PIECE || kind > WORK_ENDS || *at++ != '\t')
+        return;
+
+    self->has_matched[kind] = true;
+    if (kind != WORK_BEGINS)
+        on_served(self, source, 1 + merged, own->printed_us, is_ready);
+    if (*at == '\t')
+        return;
+
+    struct text job = text_in(work_line(&event)->job, WORK_JOB_BYTES);
+    text_add_n(&job, at, strcspn(at, "\t"));
+    own->work_kind = (uint8_t)kind;
+    job_history_complete_app(self->jobs, &event);
+
+    /* A worker can be quicker than the producer's line. */
+    self->has_paired |= kind == WORK_BEGINS ? own->job_past >= JOB_FINISHED : own->job_number > 0;
+    emit(self, &event, is_ready);
+}
+
+static void on_other_line(struct application *self, uint8_t index, const char *line) {
+    struct application_source *source = &self->source[index];
+    const int64_t now_us = ring_of(self)->now_us;
+    if (repeats_add(&source->errors, line, now_us) || index == APP_REQUESTS)
+        add_pending(&source->failed, 1, now_us);
+    text_copy(source->last_line, sizeof source->last_line, line);
+}
+
+static void on_exit_line(struct application *self, uint8_t index, const char *at) {
+    struct application_source *source = &self->source[index];
+    const uint8_t status = (uint8_t)copy_output_take_number(&at);
+    struct event event = event_of(self, SYSTEM_EVENT_APP_EXIT, index, take_time_us(self, &at));
+    system_event(&event)->exit_status = status;
     text_copy(event.own_text, sizeof event.own_text, at);
     ring_emit(ring_of(self), &event);
 
-    self->exits++;
+    source->exits++;
+    source->started_us = 0;
     if (at[0] != '\0')
-        text_copy(self->last_printed, sizeof self->last_printed, at);
+        text_copy(source->last_line, sizeof source->last_line, at);
 }
 
 static void on_waits(struct application *self, const char *at) {
@@ -95,50 +181,113 @@ static void on_waits(struct application *self, const char *at) {
                                                 : query_node_named(self->host, text_temp("%s", at));
 }
 
-void application_take_line(struct application *self, const char *line, bool is_ready) {
-    if (text_starts(line, "process ")) {
-        line += strlen("process ");
-        (void)copy_output_take_number(&line);
-    }
-
+static const char *after_word(const char *line) {
     const char *rest = line + strcspn(line, " ");
-    rest += *rest == ' ';
+    return rest + (*rest == ' ');
+}
 
-    if (text_starts(line, "work ")) {
-        (void)copy_output_take_number(&rest); /* there is only one kind of pattern */
-        on_served(self, take_time_us(self, &rest), is_ready);
-    } else if (text_starts(line, "served ")) {
-        on_served(self, take_time_us(self, &rest), is_ready);
-    } else if (text_starts(line, "clock ") && is_ready) {
-        on_clock(self, take_time_us(self, &rest));
-    } else if (text_starts(line, "said ")) {
-        repeats_add(&self->printed, rest, ring_of(self)->now_us);
-        text_copy(self->last_printed, sizeof self->last_printed, rest);
-    } else if (text_starts(line, "refused ")) {
-        repeats_add(&self->refused, rest, ring_of(self)->now_us);
-        text_copy(self->last_refused, sizeof self->last_refused, rest);
-    } else if (text_starts(line, "exit ")) {
-        on_exit_line(self, rest);
-    } else if (text_starts(line, "waits ")) {
+static void on_process_line(struct application *self, const char *line, bool is_ready) {
+    const int64_t index = copy_output_take_number(&line);
+    const char *rest = after_word(line);
+    if (index < 0 || index >= APP_PROCESSES_MAX)
+        return;
+
+    if (text_starts(line, "work "))
+        on_work(self, (uint8_t)index, rest, is_ready);
+    else if (text_starts(line, "said "))
+        on_other_line(self, (uint8_t)index, rest);
+    else if (text_starts(line, "exit "))
+        on_exit_line(self, (uint8_t)index, rest);
+    else if (text_starts(line, "started "))
+        self->source[index].started_us = ring_of(self)->now_us;
+}
+
+void application_take_line(struct application *self, const char *line, bool is_ready) {
+    const char *rest = after_word(line);
+
+    if (text_starts(line, "process "))
+        on_process_line(self, rest, is_ready);
+    else if (text_starts(line, "served "))
+        on_served(self, APP_REQUESTS, 1, take_time_us(self, &rest), is_ready);
+    else if (text_starts(line, "refused "))
+        on_other_line(self, APP_REQUESTS, rest);
+    else if (text_starts(line, "clock "))
+        on_clock(self, take_time_us(self, &rest), is_ready);
+    else if (text_starts(line, "waits "))
         on_waits(self, rest);
-    } else if (text_equal(line, "answered")) {
+    else if (text_equal(line, "answered"))
         self->awaited = NODE_NONE;
-    } else if (text_starts(line, "warning ")) {
+    else if (text_starts(line, "warning "))
         ring_note(ring_of(self), NOTE_WARNING, text_temp("your application %s", rest));
-    }
 }
 
 /* ---- the start ---- */
 
-static bool knows_rhythm(const struct application *self) {
-    const struct app_rhythm *rhythm = &self->rhythm;
-    if (setup_of(self)->idle_us > 0)
-        return rhythm->count > 0;
-    return rhythm->count >= LEARN_COUNT && rhythm->last_us - rhythm->first_us >= LEARN_US;
+static bool has_worked(const struct application *self, uint8_t source) {
+    return self->baseline.source[source].count > 0;
+}
+
+/* Returns a process that has yet to start, or APP_SOURCES.  A lone one has if requests succeed. */
+static uint8_t find_unstarted(const struct application *self) {
+    const uint8_t count = setup_of(self)->app_count;
+    uint8_t found = APP_SOURCES;
+
+    for (uint8_t i = 0; i < count && !(count == 1 && has_worked(self, APP_REQUESTS)); i++) {
+        const struct application_source *process = &self->source[i];
+        const bool stays_up = process->started_us > 0 &&
+                              ring_of(self)->now_us - process->started_us >= PROCESS_START_US;
+        if (!has_worked(self, i) && !stays_up &&
+            (found == APP_SOURCES || process->exits > self->source[found].exits))
+            found = i;
+    }
+
+    return found;
+}
+
+/* Adds which option has not had its effect, if any.  A check that rested on it would always pass.
+ */
+static void describe_unmatched(const struct application *self, struct text *out) {
+    const struct system_setup *setup = setup_of(self);
+    const char *const patterns[PATTERN_KINDS] = { setup->works, setup->begins, setup->ends };
+    if (setup->request[0] != '\0' && !has_worked(self, APP_REQUESTS)) {
+        text_add(out, "no --request to your application has succeeded");
+        return;
+    }
+
+    for (enum work_kind kind = WORK_PIECE; kind <= WORK_ENDS; kind++) {
+        if (patterns[kind][0] != '\0' && !self->has_matched[kind]) {
+            text_addf(out, "no line of your application has matched %s `%.50s`",
+                      patterns_option(kind), patterns[kind]);
+            return;
+        }
+    }
+
+    if (setup->begins[0] != '\0' && !self->has_paired)
+        text_addf(out, "no job that began, such as `%s`, has ended under the same name",
+                  job_history_oldest_open(self->jobs));
+}
+
+static bool has_started(const struct application *self) {
+    struct text unmatched = text_local(APP_LINE_BYTES);
+    describe_unmatched(self, &unmatched);
+    return unmatched.length == 0 && find_unstarted(self) == APP_SOURCES;
+}
+
+/* Is it clear that the baseline will not be complete in time?  The run is then inconclusive. */
+static bool is_too_sparse(const struct application *self) {
+    const struct app_baseline *baseline = &self->baseline;
+    const int64_t now_us = ring_of(self)->now_us;
+    const int64_t limit_us =
+        time_max(time_max(self->host->header.programs.patience_us, APP_LIMIT_US),
+                 (APP_WINDOWS + 1) * baseline->idle_us);
+
+    return now_us - self->wanted_us > time_plus(limit_us, PROCESS_START_US) ||
+           (APP_WINDOWS - 1) * app_baseline_window_us(baseline) > limit_us;
 }
 
 bool application_await(struct application *self, uint8_t leader) {
     const struct node_set proxies = self->host->header.programs.kinds.declared[KIND_PROXY];
+    const struct app_baseline *baseline = &self->baseline;
     const int64_t now_us = ring_of(self)->now_us;
     if (!setup_of(self)->has_app)
         return true;
@@ -148,43 +297,69 @@ bool application_await(struct application *self, uint8_t leader) {
         self->entry = set_is_empty(proxies) ? leader : set_first(proxies);
         self->awaited = NODE_NONE;
         self->wanted_us = now_us;
+        self->baseline.idle_us = setup_of(self)->idle_us;
     }
 
-    return knows_rhythm(self) &&
-           now_us - self->served_us <= app_rhythm_idle_us(&self->rhythm, setup_of(self)->idle_us);
+    const bool is_served = now_us - baseline->all.last_us <= app_baseline_max_gap_us(baseline);
+    return has_started(self) &&
+           ((is_served && app_baseline_is_complete(baseline)) || is_too_sparse(self));
 }
 
 void application_describe_start(const struct application *self, struct text *out) {
-    if (self->rhythm.count > 0)
-        text_add(out, "your application was served too seldom to know its rhythm");
-    else if (setup_of(self)->request[0] != '\0')
-        text_add(out, "no --request to your application has succeeded");
+    const size_t length = out->length;
+    const uint8_t process = find_unstarted(self);
+    describe_unmatched(self, out);
+    if (out->length > length)
+        return;
+
+    if (process != APP_SOURCES)
+        text_addf(out, "%s has not started",
+                  app_source_name(setup_of(self)->app_count, process).data);
     else
-        text_addf(out, "no line of your application has matched --works `%.50s`",
-                  setup_of(self)->works);
+        text_add(out, "the baseline of your application is being measured");
+}
+
+/* Adds the last output of each process that can be to blame. */
+static void describe_output(const struct application *self, struct text *out) {
+    const uint8_t count = setup_of(self)->app_count, unstarted = find_unstarted(self);
+    for (uint8_t i = 0; i < count; i++) {
+        const char *line = self->source[i].last_line;
+        if (unstarted != APP_SOURCES && i != unstarted)
+            continue;
+
+        if (line[0] != '\0')
+            text_addf(out, "\nThe last line of %s: %s", app_source_name(count, i).data, line);
+        else if (count == 1 && !has_worked(self, i))
+            text_add(out, "; it has printed nothing");
+    }
+
+    if (self->source[APP_REQUESTS].last_line[0] != '\0')
+        text_addf(out, "\nThe last request: %s", self->source[APP_REQUESTS].last_line);
 }
 
 enum err application_check_start(const struct application *self, struct err_info *info) {
-    const int64_t given_us = self->host->header.programs.patience_us;
-    const int64_t limit_us = time_max(given_us, START_US);
-    const bool keeps_exiting = self->rhythm.count == 0 && self->exits >= EXITS_MOST;
-    if (!keeps_exiting &&
-        ring_of(self)->now_us - time_max(self->wanted_us, self->served_us) < limit_us)
+    const uint8_t count = setup_of(self)->app_count, process = find_unstarted(self);
+    const int64_t limit_us = time_max(self->host->header.programs.patience_us, START_US);
+    const int64_t waited_us = ring_of(self)->now_us - self->wanted_us;
+
+    /* One process may rightly exit until another one is up. */
+    const bool keeps_exiting =
+        process != APP_SOURCES && self->source[process].exits >= EXITS_MOST &&
+        self->source[process].started_us == 0 && (count == 1 || waited_us >= PROCESS_START_US);
+    if (!keeps_exiting && (waited_us < limit_us || has_started(self)))
         return ERR_NONE;
 
     struct text text = text_in(info->text, sizeof info->text);
     text_add(&text, "the cluster serves, but ");
-    application_describe_start(self, &text);
+    if (keeps_exiting && count > 1)
+        text_addf(&text, "%s has not started", app_source_name(count, process).data);
+    else
+        application_describe_start(self, &text);
+
     if (keeps_exiting)
-        text_addf(&text, ", and it has exited %d times", EXITS_MOST);
+        text_addf(&text, ", and it has exited %u times", (unsigned)self->source[process].exits);
     else
         text_addf(&text, " within %s (--set patience)", short_seconds(limit_us).data);
-
-    if (self->last_printed[0] != '\0')
-        text_addf(&text, "\nIts last words: %s", self->last_printed);
-    else if (self->rhythm.count == 0)
-        text_add(&text, "; it has printed nothing");
-    if (self->last_refused[0] != '\0')
-        text_addf(&text, "\nThe last request: %s", self->last_refused);
+    describe_output(self, &text);
     return ERR_USAGE;
 }

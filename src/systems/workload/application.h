@@ -10,7 +10,9 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "runtime/program/host.h"
-#include "systems/subject/trace/app.h"
+#include "systems/subject/trace/app_baseline.h"
+#include "systems/subject/trace/events.h"
+#include "systems/workload/job_history.h"
 #include "systems/workload/repeats.h"
 
 enum application_stage {
@@ -19,31 +21,47 @@ enum application_stage {
     APPLICATION_RUNS,
 };
 
-/* It begins all zero, but for `host`. */
+/* Successes or errors that have no event yet. */
+struct pending_count {
+    uint32_t count;
+    int64_t last_us;
+};
+
+/* One of its processes, or its requests. */
+struct application_source {
+    struct pending_count served, failed;
+    struct repeats errors;
+
+    /* For its start. */
+    int64_t started_us; /* of its present incarnation; 0: it has none */
+    uint32_t exits;
+    char last_line[APP_LINE_BYTES];
+};
+
+/* It begins all zero, but for the first two. */
 struct application {
-    struct host *host; /* borrowed */
+    struct host *host; /* borrowed, as is the next */
+    struct job_history *jobs;
     enum application_stage stage;
-    uint8_t entry;                             /* the node to which {host} and localhost lead */
-    int64_t wanted_us, served_us, unserved_us; /* the last two as of the last such event */
-    struct app_rhythm rhythm;
+    uint8_t entry;                            /* the node to which {host} and localhost lead */
+    int64_t wanted_us, flushed_us, status_us; /* the last two as of the last such events */
+    struct app_baseline baseline;
+    struct application_source source[APP_SOURCES];
+    bool has_matched[WORK_ENDS + 1]; /* by enum work_kind */
+    bool has_paired;                 /* some job has had both of its lines */
 
     uint8_t awaited; /* the node on which a connection waits, or NODE_NONE */
     int64_t awaited_since_us;
-    struct repeats printed, refused; /* by itself, and by --request */
-
-    /* For the message if it is never served. */
-    uint32_t exits;
-    char last_printed[APP_LINE_BYTES], last_refused[APP_LINE_BYTES];
 };
 
 /* Call it while the cluster serves with this leader, but has not started.  The first call asks for
  * the application's start.  Returns true if faults may begin, as they may without one. */
 bool application_await(struct application *self, uint8_t leader);
-/* Takes a line of its sandbox, and emits at most one event.  `is_ready`: the cluster has started.
- */
+/* Takes a line of its sandbox, and emits at most 2 * APP_SOURCES + 1 events.  `is_ready`: the
+ * cluster has started. */
 void application_take_line(struct application *self, const char *line, bool is_ready);
 
 /* Adds what its start waits for. */
 void application_describe_start(const struct application *self, struct text *out);
-/* Returns ERR_USAGE, with its last words, if it is pointless to wait for its start any longer. */
+/* Returns ERR_USAGE, with its last output, if it is pointless to wait for its start any longer. */
 enum err application_check_start(const struct application *self, struct err_info *info);

@@ -33,19 +33,50 @@ static void name_ended_job(const struct work *work, struct event *event) {
     }
 }
 
+static bool is_open(const struct job_record *record) {
+    return record->begin_number > 0 && record->past == JOB_BEGUN;
+}
+
+/* Makes the oldest record the newest, with these contents. */
+static struct job_record *append(struct job_history *self, struct job_record contents) {
+    uint64_t *newest = &self->newest[contents.hash % JOB_CHAINS];
+    struct job_record *record = &self->record[++self->count % JOBS_REMEMBERED];
+    contents.older = *newest;
+    *record = contents;
+    *newest = self->count;
+    return record;
+}
+
 /* Returns the record with this hash, which may be a new one. */
 static struct job_record *record_of(struct job_history *self, uint64_t hash) {
-    uint64_t *newest = &self->newest[hash % JOB_CHAINS];
-    for (uint64_t number = *newest; number > 0 && self->count - number < JOBS_REMEMBERED;) {
+    for (uint64_t number = self->newest[hash % JOB_CHAINS];
+         number > 0 && self->count - number < JOBS_REMEMBERED;) {
         struct job_record *record = &self->record[number % JOBS_REMEMBERED];
         if (record->hash == hash)
             return record;
         number = record->older;
     }
 
-    struct job_record *record = &self->record[++self->count % JOBS_REMEMBERED];
-    *record = (struct job_record){ .hash = hash, .older = *newest };
-    *newest = self->count;
+    const struct job_record *oldest;
+    while (is_open(oldest = &self->record[(self->count + 1) % JOBS_REMEMBERED]) &&
+           self->open < JOBS_REMEMBERED / 2)
+        (void)append(self, *oldest);
+
+    self->open -= is_open(oldest);
+    return append(self, (struct job_record){ .hash = hash });
+}
+
+/* Tells the event what had become of its job, and then takes it. */
+static struct job_record *remember(struct job_history *self, struct event *event) {
+    struct system_event *own = system_event(event);
+    struct job_record *record =
+        record_of(self, hash_string(text_temp("%s\t%s", event->own_name, work_line(event)->job)));
+
+    own->job_past = record->past;
+    if (own->work_kind != WORK_BEGINS)
+        record->past = record->past < JOB_FINISHED ? JOB_FINISHED : JOB_REPEATED;
+    else if (record->past == JOB_NEW)
+        record->past = JOB_BEGUN;
     return record;
 }
 
@@ -60,15 +91,34 @@ void job_history_complete(struct job_history *self, const struct system_setup *s
     if (name[0] == '\0')
         return;
 
-    struct job_record *record =
-        record_of(self, hash_string(text_temp("%s\t%s", event->own_name, name)));
-    own->job_past = record->past;
+    struct job_record *record = remember(self, event);
     own->finished_by = record->finished_by;
-
-    if (own->work_kind != WORK_BEGINS) {
-        record->past = record->past < JOB_FINISHED ? JOB_FINISHED : JOB_REPEATED;
+    if (own->work_kind != WORK_BEGINS)
         record->finished_by = set_with(record->finished_by, event->node);
-    } else if (record->past == JOB_NEW) {
-        record->past = JOB_BEGUN;
+}
+
+void job_history_complete_app(struct job_history *self, struct event *event) {
+    struct system_event *own = system_event(event);
+    struct job_record *record = remember(self, event);
+
+    if (own->work_kind == WORK_BEGINS && own->job_past == JOB_NEW) {
+        record->begin_number = ++self->begun;
+        text_copy(record->name, sizeof record->name, work_line(event)->job);
+        self->open++;
+    } else if (own->work_kind != WORK_BEGINS && own->job_past == JOB_BEGUN) {
+        self->open--;
     }
+
+    own->job_number = record->begin_number;
+}
+
+const char *job_history_oldest_open(const struct job_history *self) {
+    const struct job_record *oldest = NULL;
+    for (uint64_t i = 0; self->open > 0 && i <= self->count && i < JOBS_REMEMBERED; i++) {
+        const struct job_record *record = &self->record[i];
+        if (is_open(record) && (oldest == NULL || record->begin_number < oldest->begin_number))
+            oldest = record;
+    }
+
+    return oldest != NULL ? oldest->name : "";
 }

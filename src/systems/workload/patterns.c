@@ -143,18 +143,18 @@ static bool *find_group(struct pattern_groups *groups, const char *name) {
 static enum err add_group(struct system_setup *setup, enum work_kind kind, const char *name,
                           struct err_info *info) {
     bool *is_given = find_group(&setup->groups, name);
-    if (setup->has_app)
+    if (setup->has_app && is_given != &setup->groups.has_job)
         return err_describe(info, ERR_USAGE,
-                            "with --app, a line only shows that the application was served, so the "
-                            "group `%s` would check nothing: write (...) without a name",
-                            name);
+                            "%s has a group `%s`, but with --app only a group `job` is checked; "
+                            "write any other group as (...)",
+                            patterns_option(kind), name);
     if (is_given == NULL)
         return err_describe(info, ERR_USAGE,
                             "%s has a group `%s`, but a name must be `lock` (which of several "
                             "locks), `job` (what is to be done once) or `token` (a fencing token, "
                             "which rises with each takeover); write any other group as (...)",
                             patterns_option(kind), name);
-    if (kind == WORK_ENDS && !*is_given)
+    if (kind == WORK_ENDS && !*is_given && !setup->has_app)
         return err_describe(
             info, ERR_USAGE,
             "--ends has the group `%s`, so %s needs it, too, to tell which work ends", name,
@@ -180,6 +180,24 @@ static enum err add_groups(struct system_setup *setup, enum work_kind kind, cons
     return err;
 }
 
+static bool has_job_group(const pcre2_code *code) {
+    return code != NULL &&
+           pcre2_substring_number_from_name(code, (PCRE2_SPTR) "job") != PCRE2_ERROR_NOSUBSTRING;
+}
+
+/* An application's processes share their jobs, so only the name pairs two lines. */
+static enum err check_job_pairs(const struct patterns *self, struct err_info *info) {
+    pcre2_code *const *code = self->code;
+    if (code[WORK_BEGINS] == NULL ||
+        (has_job_group(code[WORK_BEGINS]) &&
+         has_job_group(code[code[WORK_ENDS] != NULL ? WORK_ENDS : WORK_PIECE])))
+        return ERR_NONE;
+
+    return err_describe(info, ERR_USAGE,
+                        "with --app, --begins and --ends both need a group `job`, as in "
+                        "--begins 'accepted (?<job>\\d+)' --ends 'finished (?<job>\\d+)'");
+}
+
 enum err patterns_check(struct system_setup *setup, struct err_info *info) {
     const char *const sources[PATTERN_KINDS] = { setup->works, setup->begins, setup->ends };
     struct patterns *patterns;
@@ -198,6 +216,8 @@ enum err patterns_check(struct system_setup *setup, struct err_info *info) {
             err = add_groups(setup, (enum work_kind)kind, patterns->code[kind], info);
     }
 
+    if (err == ERR_NONE && setup->has_app)
+        err = check_job_pairs(patterns, info);
     patterns_close(patterns);
     return err;
 }

@@ -12,7 +12,7 @@ struct repeats {
     struct repeated_line {
         uint64_t shape; /* a hash, which is the same for lines that are alike */
         bool is_usual;
-        uint32_t count;  /* since repeats_clear() */
+        uint32_t count;  /* since it last began to come */
         uint64_t number; /* of the last such line among all */
         int64_t last_us, longest_gap_us;
         char text[REPEATS_LINE_BYTES];
@@ -23,8 +23,10 @@ struct repeats {
 /* Returns a hash that is the same for lines that are alike. */
 uint64_t repeats_shape(const char *line);
 
-void repeats_add(struct repeats *self, const char *line, int64_t now_us);
-/* Begins to count anew.  With `were_usual`, lines like those so far are never taken for errors. */
+/* Returns whether the line is one that keeps coming. */
+bool repeats_add(struct repeats *self, const char *line, int64_t now_us);
+/* Begins to count again.  With `were_usual`, lines like those so far are never taken for errors. */
 void repeats_clear(struct repeats *self, bool were_usual);
-/* Returns the latest line that keeps coming, or "".  It lies in *self. */
+/* Returns the latest line that keeps coming, or "", and prefers one that names an error.  It lies
+ * in *self. */
 const char *repeats_find(const struct repeats *self, int64_t now_us);

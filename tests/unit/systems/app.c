@@ -1,5 +1,8 @@
-/* What the events of an application add up to, beside a cluster that A leads. */
+/* What the events of an application add up to, beside a cluster that A leads.
+ *
+ * The application is simulated: `load` says when its next successes come. */
 #include "core/base/error.h"
+#include "core/base/macros.h"
 #include "core/judge/monitor.h"
 #include "core/judge/verdict.h"
 #include "core/ring/make_event.h"
@@ -10,130 +13,457 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
+#include "systems/workload/job_history.h"
 #include "systems/workload/repeats.h"
 
 #include "unit/notation.h"
 
-static struct monitor monitor;
-static const char *repeated_error; /* in the events of the application */
+struct load {
+    int gap_ms;        /* between two successes; 0: there are none */
+    bool is_random;    /* the gaps are exponentially distributed */
+    int on_ms, off_ms; /* it works in bursts */
+    int fails_every;   /* they are requests, and each so-manyth fails */
+    bool has_worker;   /* a second process succeeds with every fifth */
+    const char *error;
+};
 
-static void put(enum event_kind kind, uint8_t node, int t_ms) {
+static const struct load fast = { .gap_ms = 100 }, stopped = { 0 };
+
+static struct monitor monitor;
+static struct job_history history;
+static struct trace_header header;
+static int64_t now_us, next_us, status_us;
+static uint64_t turns, random_state;
+
+static const struct app *app(void) {
+    return &system_state(&monitor.state)->app;
+}
+
+static void put(enum event_kind kind, uint8_t node) {
     struct event event;
-    make_event(&event, MS(t_ms), kind, node);
+    make_event(&event, now_us, kind, node);
+    event.term = node == B;
     if (kind == EVENT_ROLE)
         event.role = ROLE_LEADER;
     if (kind == EVENT_LEASE)
         event.lease_until_us = TIME_NEVER;
     if (kind == EVENT_BUSY)
         event.core_wait_us = event.t_us;
+    if (kind == EVENT_COMMAND)
+        event.command = (struct command){ .kind = COMMAND_KILL, .who = set_of(node) };
     monitor_event(&monitor, &event);
 }
 
-static void every_2s(enum system_event_kind kind, int from_ms, int until_ms) {
-    for (int t_ms = from_ms; t_ms <= until_ms; t_ms += 2000) {
-        struct event event;
-        system_event_make(&event, MS(t_ms), kind, NODE_NONE);
-        system_event(&event)->printed_us = event.t_us;
-        system_event(&event)->server = NODE_NONE;
-        text_copy(event.own_text, sizeof event.own_text, repeated_error);
-        monitor_event(&monitor, &event);
-    }
+static void start_leader(uint8_t node) {
+    put(EVENT_START, node);
+    put(EVENT_ROLE, node);
+    put(EVENT_LEASE, node);
 }
 
-/* The application is served every 2 s, until 10 s. */
-static void begin(int64_t max_downtime_us) {
-    struct trace_header header = { .subject = &subject_system,
-                                   .engine = ENGINE_THREADS,
-                                   .elect = { .nodes = 2, .policy = QUORUM_NONE },
-                                   .max_downtime_us = max_downtime_us };
+static void kill_node(uint8_t node) {
+    put(EVENT_COMMAND, node);
+    put(EVENT_STOP, node);
+}
+
+static void fail_over(void) {
+    kill_node(A);
+    put(EVENT_ROLE, B);
+    put(EVENT_LEASE, B);
+}
+
+static struct event app_event(enum system_event_kind kind, uint8_t source) {
+    struct event event;
+    system_event_make(&event, now_us, kind, NODE_NONE);
+    system_event(&event)->printed_us = now_us;
+    system_event(&event)->app_source = source;
+    system_event(&event)->app_count = 1;
+    return event;
+}
+
+static void put_app(enum system_event_kind kind, uint8_t source) {
+    const struct event event = app_event(kind, source);
+    monitor_event(&monitor, &event);
+}
+
+static void put_job(enum work_kind kind, int job) {
+    struct event event = app_event(SYSTEM_EVENT_APP_JOB, 0);
+    system_event(&event)->work_kind = (uint8_t)kind;
+    text_format(work_line(&event)->job, WORK_JOB_BYTES, "%d", job);
+    job_history_complete_app(&history, &event);
+    monitor_event(&monitor, &event);
+}
+
+static int64_t draw_gap_us(struct load load) {
+    enum { TICKS = 32 }; /* in a mean gap; each has the same chance */
+    for (int64_t ticks = 1; load.is_random; ticks++) {
+        random_state = random_state * 6364136223846793005U + 1442695040888963407U;
+        if ((random_state >> 40) % TICKS == 0)
+            return ticks * MS(load.gap_ms) / TICKS;
+    }
+
+    return MS(load.gap_ms);
+}
+
+static void take_turn(struct load load) {
+    const bool fails = load.fails_every > 0 && ++turns % (uint64_t)load.fails_every == 0;
+    if (load.on_ms == 0 || now_us % MS(load.on_ms + load.off_ms) < MS(load.on_ms))
+        put_app(fails ? SYSTEM_EVENT_APP_ERROR : SYSTEM_EVENT_APP_SERVED,
+                load.fails_every > 0 ? APP_REQUESTS : 0);
+    if (load.has_worker && ++turns % 5 == 0)
+        put_app(SYSTEM_EVENT_APP_SERVED, 1);
+}
+
+/* Advances to the next success or status. */
+static void step(struct load load) {
+    if (load.gap_ms > 0 && next_us <= now_us)
+        next_us = now_us + draw_gap_us(load);
+    if (load.gap_ms > 0 && next_us <= status_us) {
+        now_us = next_us;
+        take_turn(load);
+        return;
+    }
+
+    now_us = time_max(now_us, status_us);
+    status_us = now_us + MS(500);
+    struct event event = app_event(SYSTEM_EVENT_APP_STATUS, NODE_NONE);
+    text_copy(app_status(&event)->error, APP_LINE_BYTES, load.error != NULL ? load.error : "");
+    text_copy(app_status(&event)->oldest_job, WORK_JOB_BYTES, job_history_oldest_open(&history));
+    monitor_event(&monitor, &event);
+}
+
+static void run_for(struct load load, int ms) {
+    for (const int64_t until_us = now_us + MS(ms); now_us < until_us;)
+        step(load);
+}
+
+static void prepare(int max_downtime_ms) {
+    header = (struct trace_header){ .subject = &subject_system,
+                                    .engine = ENGINE_THREADS,
+                                    .elect = { .nodes = 3, .policy = QUORUM_NONE },
+                                    .max_downtime_us = MS(max_downtime_ms) };
     header.elect.timers.vote_timeout_us = MS(1000);
     system_setup(&header)->has_app = true;
-    monitor_init(&monitor, &header, NULL);
-    repeated_error = "";
+}
 
-    put(EVENT_START, A, 0);
-    put(EVENT_START, B, 0);
-    put(EVENT_ROLE, A, 0);
-    put(EVENT_LEASE, A, 0);
-    every_2s(SYSTEM_EVENT_APP_SERVED, 2000, 6000);
-    put(EVENT_READY, NODE_NONE, 6000);
-    every_2s(SYSTEM_EVENT_APP_SERVED, 8000, 10000);
+/* Measures the baseline, for at most two minutes. */
+static void start(struct load load) {
+    monitor_init(&monitor, &header, NULL);
+    now_us = next_us = status_us = 0;
+    put(EVENT_START, B);
+    put(EVENT_START, C);
+    start_leader(A);
+
+    while (!app_baseline_is_complete(&app()->baseline) && now_us < APP_LIMIT_US)
+        step(load);
+    put(EVENT_READY, NODE_NONE);
+}
+
+static void begin(struct load load, int max_downtime_ms) {
+    prepare(max_downtime_ms);
+    start(load);
 }
 
 static struct verdict verdict(void) {
     return verdict_of(&monitor, monitor.state.now_us, 0);
 }
 
+/* Goes on for as long as a run would that is asked to end now. */
+static int finish(struct load load) {
+    for (const int64_t asked_us = now_us; now_us <= monitor_open_us(&monitor, asked_us);)
+        step(load);
+    return verdict().exit;
+}
+
+static void assert_reason(const char *part) {
+    const struct verdict result = verdict();
+    const struct verdict_words reason = verdict_reason(&result, NULL);
+    if (strstr(reason.data, part) == NULL)
+        assert_string_equal(reason.data, part);
+}
+
+static const char *report(void) {
+    static char lines[2000];
+    struct text text = text_in(lines, sizeof lines);
+    const struct verdict result = verdict();
+    const struct ended_run run = { &monitor.header, &result.summary, .own_state = monitor.state.own,
+                                   .violated = (enum property)result.failure.property };
+    app_report_describe(&run, &text);
+    app_report_describe_caveats(app(), &text);
+    return lines;
+}
+
+/* ---- gaps ---- */
+
 TEST(a_slow_rhythm_is_no_downtime_but_a_missed_turn_is) {
-    begin(MS(3000));
+    const struct load slow = { .gap_ms = 2000 };
+    begin(slow, 3000);
+    run_for(slow, 20000);
     assert_int_equal(verdict().summary.app.downtime_us, 0);
 
-    every_2s(SYSTEM_EVENT_APP_SERVED, 14000, 16000);
-    assert_int_equal(verdict().summary.app.downtime_us, MS(2000));
+    next_us = app()->served_us + MS(4000);
+    run_for(slow, 30000);
+    assert_in_range(verdict().summary.app.downtime_us, MS(1900), MS(2100));
     assert_int_equal(verdict().exit, EXIT_HOLDS);
 
-    every_2s(SYSTEM_EVENT_APP_SERVED, 22000, 22000);
-    assert_int_equal(verdict().summary.app.downtime_us, MS(6000));
+    next_us = app()->served_us + MS(6000);
+    run_for(slow, 30000);
     assert_int_equal(verdict().exit, EXIT_VIOLATED);
 }
 
-TEST(a_run_ends_only_after_the_next_turn) {
-    begin(0);
-    assert_true(monitor_open_us(&monitor, MS(10000)) > MS(130000));
-
-    every_2s(SYSTEM_EVENT_APP_SERVED, 12000, 12000);
-    assert_true(monitor_open_us(&monitor, MS(10000)) < MS(12000));
-}
-
 TEST(it_has_two_minutes_in_which_the_cluster_serves) {
-    begin(0);
-    put(EVENT_STOP, A, 10000);
-    every_2s(SYSTEM_EVENT_APP_UNSERVED, 14000, 200000);
-    put(EVENT_START, A, 200000);
-    put(EVENT_ROLE, A, 200000);
-    put(EVENT_LEASE, A, 200000);
-    every_2s(SYSTEM_EVENT_APP_UNSERVED, 202000, 318000);
+    begin(fast, 0);
+    kill_node(A);
+    run_for(stopped, 190000);
+    start_leader(A);
+    run_for(stopped, 118000);
     assert_int_equal(verdict().exit, EXIT_INCONCLUSIVE);
 
-    every_2s(SYSTEM_EVENT_APP_UNSERVED, 320000, 324000);
-    const struct verdict failed = verdict();
-    assert_string_equal(
-        verdict_reason(&failed, NULL).data,
-        "the cluster served again after 190.0 s, your application not within 120 s");
+    assert_int_equal(finish(stopped), EXIT_VIOLATED);
+    assert_reason("although the cluster served for 120 s: it was not served for at least 31");
 }
 
 TEST(load_excuses_its_silence_but_not_its_errors) {
     for (int has_errors = 0; has_errors <= 1; has_errors++) {
-        begin(0);
-        repeated_error = has_errors ? "READONLY" : "";
-        every_2s(SYSTEM_EVENT_APP_UNSERVED, 14000, 140000);
-        put(EVENT_BUSY, NODE_NONE, 140000);
+        begin(fast, 0);
+        run_for((struct load){ .error = has_errors ? "READONLY" : "" }, 130000);
+        put(EVENT_BUSY, NODE_NONE);
         assert_int_equal(verdict().exit, has_errors ? EXIT_VIOLATED : EXIT_INCONCLUSIVE);
     }
 }
 
 TEST(an_outage_of_the_cluster_is_not_blamed_on_it) {
-    begin(MS(3000));
-    put(EVENT_STOP, A, 10000);
-    every_2s(SYSTEM_EVENT_APP_UNSERVED, 14000, 20000);
-    put(EVENT_START, A, 20000);
-    put(EVENT_ROLE, A, 20000);
-    put(EVENT_LEASE, A, 20000);
-    every_2s(SYSTEM_EVENT_APP_SERVED, 21000, 21000);
-
-    struct text why = text_local(300);
-    app_report_describe(&system_state(&monitor.state)->app, &monitor.header, true, &why);
-    assert_true(text_starts(why.data, "The cluster itself did not serve for 10.0 s.\n"));
+    begin(fast, 3000);
+    kill_node(A);
+    run_for(stopped, 10000);
+    start_leader(A);
+    assert_int_equal(finish(fast), EXIT_VIOLATED);
+    assert_non_null(strstr(report(), "The cluster itself did not serve for 10."));
 }
 
 TEST(a_stall_of_the_cluster_does_not_end_the_wait_for_it) {
-    const struct app *app = &system_state(&monitor.state)->app;
-    begin(0);
-    every_2s(SYSTEM_EVENT_APP_UNSERVED, 14000, 30000);
+    begin(fast, 0);
+    run_for(stopped, 20000);
 
-    assert_false(app_has_settled(app, MS(10000), MS(35000)));
-    assert_true(app_has_settled(app, MS(10000), MS(50000)));
+    assert_false(app_has_settled(app(), now_us, now_us + MS(5000)));
+    assert_true(app_has_settled(app(), now_us, now_us + MS(20000)));
 }
+
+/* ---- the baseline ---- */
+
+static int exit_after_failover(struct load before, struct load after, int max_downtime_ms) {
+    begin(before, max_downtime_ms);
+    fail_over();
+    run_for(stopped, 3000);
+    return finish(after);
+}
+
+TEST(one_success_is_not_a_recovery) {
+    begin(fast, 0);
+    fail_over();
+    run_for(stopped, 3000);
+    run_for(fast, 2000);
+    assert_int_equal(verdict().exit, EXIT_INCONCLUSIVE);
+
+    assert_int_equal(finish(fast), EXIT_HOLDS);
+    assert_in_range(verdict().summary.app.downtime_us, MS(2900), MS(3600));
+    assert_false(verdict().summary.app.goes_on);
+}
+
+TEST(the_tolerance_is_a_quarter_of_the_throughput) {
+    assert_int_equal(exit_after_failover(fast, (struct load){ .gap_ms = 125 }, 0), EXIT_HOLDS);
+    assert_int_equal(exit_after_failover(fast, (struct load){ .gap_ms = 20 }, 0), EXIT_HOLDS);
+    assert_int_equal(exit_after_failover(fast, (struct load){ .gap_ms = 150 }, 0), EXIT_VIOLATED);
+
+    const struct load quarter = { .gap_ms = 400, .error = "READONLY" };
+    assert_int_equal(exit_after_failover(fast, quarter, 15000), EXIT_VIOLATED);
+    assert_reason("within --max-downtime: its throughput fell from 10.0/s to 2.5/s");
+    assert_non_null(strstr(report(), "It keeps printing `READONLY`."));
+    assert_true(verdict().summary.app.goes_on);
+    assert_true(now_us < MS(30000));
+}
+
+TEST(failing_requests_count_even_if_as_many_succeed) {
+    const struct load before = { .gap_ms = 200, .fails_every = 1000000 };
+    const struct load some = { .gap_ms = 200, .fails_every = 10 };
+    const struct load half = { .gap_ms = 100, .fails_every = 2 };
+    assert_int_equal(exit_after_failover(before, some, 0), EXIT_HOLDS);
+    assert_int_equal(exit_after_failover(half, half, 0), EXIT_HOLDS);
+
+    assert_int_equal(exit_after_failover(before, half, 0), EXIT_VIOLATED);
+    assert_reason("its error rate rose from 0% to 50%");
+}
+
+TEST(an_error_that_stays_within_the_tolerance_is_mentioned) {
+    const struct load most = { .gap_ms = 110, .error = "worker 8: Error: read-only" };
+    assert_int_equal(exit_after_failover(fast, most, 0), EXIT_HOLDS);
+    assert_non_null(strstr(report(), "still printing `worker 8: Error: read-only`"));
+}
+
+TEST(an_application_that_falls_back_to_polling_has_not_recovered) {
+    assert_int_equal(exit_after_failover(fast, (struct load){ .gap_ms = 6000 }, 15000),
+                     EXIT_VIOLATED);
+    assert_reason("its longest gap grew from 100 ms to 6.0 s");
+
+    /* The same throughput, in batches that outlast the three windows. */
+    const struct load batches = { .gap_ms = 20, .on_ms = 6000, .off_ms = 24000 };
+    assert_int_equal(exit_after_failover(fast, batches, 0), EXIT_VIOLATED);
+}
+
+TEST(a_process_that_worked_in_the_baseline_must_work_again) {
+    const struct load both = { .gap_ms = 100, .has_worker = true };
+    assert_int_equal(exit_after_failover(both, both, 0), EXIT_HOLDS);
+    assert_int_equal(exit_after_failover(both, fast, 0), EXIT_VIOLATED);
+    assert_reason("the second --app stopped working");
+}
+
+TEST(a_fault_without_a_failover_may_slow_it_down_until_the_repair) {
+    const struct load slow = { .gap_ms = 400 };
+    begin(fast, 10000);
+    kill_node(C);
+    run_for(slow, 60000);
+    assert_int_equal(verdict().exit, EXIT_HOLDS);
+
+    put(EVENT_START, C);
+    put(EVENT_COMMAND, C);
+    assert_int_equal(finish(slow), EXIT_VIOLATED);
+}
+
+TEST(outages_after_different_faults_are_not_added_up) {
+    begin(fast, 5000);
+    for (int i = 0; i < 5; i++) {
+        kill_node(A);
+        run_for(stopped, 3000);
+        start_leader(A);
+        run_for(fast, 2000);
+    }
+
+    assert_int_equal(finish(fast), EXIT_HOLDS);
+}
+
+TEST(without_a_steady_baseline_nothing_is_concluded) {
+    const struct load rare = { .gap_ms = 30000 };
+    assert_int_equal(exit_after_failover(rare, stopped, 5000), EXIT_INCONCLUSIVE);
+    assert_reason("too few samples");
+
+    begin(fast, 5000);
+    run_for((struct load){ .gap_ms = 400 }, 20000);
+    assert_int_equal(verdict().exit, EXIT_INCONCLUSIVE);
+    assert_reason("its load must be steady");
+}
+
+TEST(sparse_and_bursty_applications_pass) {
+    static const struct load loads[] = {
+        { .gap_ms = 1000 },
+        { .gap_ms = 10000 },
+        { .gap_ms = 10, .on_ms = 100, .off_ms = 3900 },
+        { .gap_ms = 50, .on_ms = 2000, .off_ms = 5000 },
+        { .gap_ms = 50, .on_ms = 3000, .off_ms = 1000 },
+        { .gap_ms = 50, .on_ms = 8000, .off_ms = 8000 },
+    };
+
+    for (size_t i = 0; i < COUNT_OF(loads); i++)
+        assert_int_equal(exit_after_failover(loads[i], loads[i], 15000), EXIT_HOLDS);
+}
+
+/* With random arrivals, any rule errs now and then.  These are its rates, for fixed seeds. */
+TEST(random_arrivals_seldom_decide_the_verdict) {
+    enum { RUNS = 200 };
+    static const int gaps_ms[] = { 100, 500, 1000 };
+
+    for (size_t i = 0; i < COUNT_OF(gaps_ms); i++) {
+        const struct load usual = { gaps_ms[i], true }, quarter = { 4 * gaps_ms[i], true };
+        int healthy[EXIT_INCONCLUSIVE + 1] = { 0 }, broken[EXIT_INCONCLUSIVE + 1] = { 0 };
+        for (int run = 0; run < RUNS; run++) {
+            random_state = (uint64_t)run;
+            healthy[exit_after_failover(usual, usual, 0)]++;
+            broken[exit_after_failover(usual, quarter, 0)]++;
+        }
+
+        assert_in_range(healthy[EXIT_VIOLATED], 0, 0);
+        assert_in_range(healthy[EXIT_HOLDS], RUNS * 9 / 10, RUNS);
+        assert_in_range(broken[EXIT_HOLDS], 0, RUNS / 100);
+    }
+}
+
+/* ---- jobs ---- */
+
+static void begin_jobs(int max_lost, int max_duplicates) {
+    prepare(0);
+    system_setup(&header)->groups.has_job = true;
+    system_setup(&header)->max_lost_jobs = max_lost;
+    system_setup(&header)->max_duplicate_jobs = max_duplicates;
+    memset(&history, 0, sizeof history);
+    start(fast);
+
+    put_job(WORK_BEGINS, 0);
+    put_job(WORK_ENDS, 0);
+    put_job(WORK_BEGINS, 1);
+    put_job(WORK_BEGINS, 2);
+    fail_over();
+    run_for(fast, 10000);
+}
+
+TEST(a_retry_is_no_duplicate_and_the_end_may_be_printed_first) {
+    begin_jobs(0, 0);
+    put_job(WORK_BEGINS, 1);
+    put_job(WORK_ENDS, 1);
+    put_job(WORK_ENDS, 3);
+    put_job(WORK_BEGINS, 3);
+    assert_int_equal(verdict().exit, EXIT_INCONCLUSIVE);
+
+    run_for(fast, 50000);
+    put_job(WORK_ENDS, 2);
+    put_job(WORK_BEGINS, 4); /* after the recovery */
+    assert_int_equal(finish(fast), EXIT_HOLDS);
+    assert_int_equal(verdict().summary.app.lost_jobs, 0);
+    assert_int_equal(verdict().summary.app.duplicate_jobs, 0);
+}
+
+TEST(open_jobs_are_lost_only_if_later_ones_end) {
+    begin_jobs(0, 0);
+    assert_int_equal(finish(fast), EXIT_INCONCLUSIVE);
+    assert_reason("--set job-timeout");
+    assert_int_equal(verdict().summary.app.lost_jobs, SUMMARY_UNMEASURED);
+
+    for (int allowed = 2; allowed >= 1; allowed--) {
+        begin_jobs(allowed, 0);
+        put_job(WORK_BEGINS, 3);
+        put_job(WORK_ENDS, 3);
+        assert_int_equal(finish(fast), allowed == 2 ? EXIT_HOLDS : EXIT_VIOLATED);
+        assert_int_equal(verdict().summary.app.lost_jobs, 2);
+    }
+
+    assert_reason("your application lost 2 jobs");
+    assert_non_null(strstr(report(), "The job `1` began"));
+    assert_non_null(strstr(report(), "--set job-timeout"));
+}
+
+TEST(a_job_that_ends_twice_fails_unless_that_is_allowed) {
+    for (int allowed = 2; allowed >= 1; allowed--) {
+        begin_jobs(0, allowed);
+        for (int i = 0; i < 6; i++)
+            put_job(WORK_ENDS, 1 + i % 2);
+        assert_int_equal(finish(fast), allowed == 2 ? EXIT_HOLDS : EXIT_VIOLATED);
+        assert_int_equal(verdict().summary.app.duplicate_jobs, 2);
+    }
+
+    assert_reason("your application ended 2 jobs twice");
+}
+
+TEST(an_open_job_is_remembered_however_many_others_end) {
+    begin_jobs(0, 0);
+    for (int job = 3; job < JOBS_REMEMBERED + 10; job++) {
+        struct event event = app_event(SYSTEM_EVENT_APP_JOB, 0);
+        text_format(work_line(&event)->job, WORK_JOB_BYTES, "%d", job);
+        job_history_complete_app(&history, &event);
+    }
+
+    put_job(WORK_ENDS, 1);
+    put_job(WORK_ENDS, 2);
+    assert_int_equal(verdict().summary.app.lost_jobs, 0);
+}
+
+/* ---- errors ---- */
 
 TEST(an_error_is_new_and_keeps_coming) {
     static struct repeats repeats;

@@ -33,7 +33,9 @@ enum system_event_kind {
     SYSTEM_EVENT_EXIT,
     SYSTEM_EVENT_UNANSWERED,
     SYSTEM_EVENT_APP_SERVED,
-    SYSTEM_EVENT_APP_UNSERVED,
+    SYSTEM_EVENT_APP_ERROR,
+    SYSTEM_EVENT_APP_STATUS,
+    SYSTEM_EVENT_APP_JOB,
     SYSTEM_EVENT_APP_EXIT,
     SYSTEM_EVENT_NONE /* one of enum event_kind */
 };
@@ -70,11 +72,12 @@ extern const char *const fence_action_words[FENCE_ACTION_COUNT];
  *   the span  ACKNOWLEDGED LOST LACKS SERVED: from the first write to the last.  UNANSWERED: it
  *             ends at t_us.  STALE: the whole stretch so far, of which these reads are the latest
  *   ended     UNANSWERED: the wait is over
- *   own_text  EXEC: what runs, as a shell would take it.  WORK: a struct work_line.  EXIT ACTION
+ *   own_text  EXEC: what runs, as a shell would take it.  WORK APP_JOB: a struct work_line.
+ *             EXIT ACTION
  *             MANAGER SERVER: its last words, or the reason.  SEARCHED: the line that was found.
  *             SETTING: NAME=VALUE.  VERSION: such as "Redis 7.0.15".  COMPARED: why it failed.
  *             SERVER_EXIT: a line of its log.
- *             APP_EXIT CLIENT_EXIT: its last words.  APP_UNSERVED: the error that keeps coming
+ *             APP_EXIT CLIENT_EXIT: its last words.  APP_STATUS: a struct app_status
  *   own_name  WORK: the lock, which is what the group `lock` has matched.  ACTION: its name
  */
 struct system_event {
@@ -92,18 +95,21 @@ struct system_event {
         uint32_t read_count;    /* STALE: how many reads.  READ: the lookups answered so far */
         uint32_t merged_lines;  /* WORK: further lines just before it, which have no event */
         uint32_t process_count; /* MANAGER SERVER: how many were killed or paused */
+        uint32_t app_count;     /* APP_SERVED APP_ERROR: how many, up to printed_us */
+        uint32_t job_number;    /* APP_JOB: among those that have begun, from 1; else 0 */
         uint32_t impact_count;  /* IMPACT: how many, since the last such event of the node */
     };
     union {
         struct node_set readers; /* READ: the nodes that have read; none if nothing is stored */
-        uint8_t server;          /* STALE: it answered.  APP_UNSERVED: it is awaited.  NODE_NONE */
+        uint8_t server;          /* STALE: it answered.  APP_STATUS: it is awaited.  NODE_NONE */
+        uint8_t app_source;      /* the other APP_*: a process, or APP_REQUESTS */
         struct node_set finished_by; /* WORK: the copies that have finished its job before */
         uint8_t fenced_by;           /* FENCE: the node that has asked for it */
     };
     union {
         bool is_lost;              /* SERVED: these writes, which were reported before, are lost */
-        bool is_of_request;        /* APP_UNSERVED: the error is that of --request */
-        uint8_t work_kind;         /* WORK: enum work_kind */
+        bool is_of_request;        /* APP_STATUS: the error is that of --request */
+        uint8_t work_kind;         /* WORK APP_JOB: enum work_kind */
         uint8_t impact;            /* IMPACT: enum impact */
         uint8_t exit_status;       /* EXIT and *_EXIT: as a shell reports it */
         uint8_t comparison_result; /* COMPARED: enum comparison_result */
@@ -115,7 +121,7 @@ struct system_event {
     };
     union {
         bool by_leader;   /* ACKNOWLEDGED LOST: `node` was the leader, not just the client's node */
-        uint8_t job_past; /* WORK: enum job_past */
+        uint8_t job_past; /* WORK APP_JOB: enum job_past */
     };
 };
 OWN_FITS(struct system_event, struct event);
@@ -133,6 +139,17 @@ struct work_line {
 _Static_assert(sizeof(struct work_line) <= EVENT_TEXT_BYTES, "it lies in own_text");
 #define work_line(event)                                                                           \
     ((__typeof__(OWN_POINTER(struct work_line, (event)->own)))(event)->own_text)
+
+enum { APP_LINE_BYTES = 160 };
+
+/* The own_text of a SYSTEM_EVENT_APP_STATUS.  Both are untrusted, and may be "". */
+struct app_status {
+    char error[APP_LINE_BYTES];      /* a line that keeps coming */
+    char oldest_job[WORK_JOB_BYTES]; /* of those that have begun and not ended */
+};
+_Static_assert(sizeof(struct app_status) <= EVENT_TEXT_BYTES, "it lies in own_text");
+#define app_status(event)                                                                          \
+    ((__typeof__(OWN_POINTER(struct app_status, (event)->own)))(event)->own_text)
 
 /* Returns which of these an event of such a run is. */
 static inline enum system_event_kind system_event_kind(const struct event *event) {

@@ -2,7 +2,8 @@
  *
  * A job is repeated if it is finished again.  With --every, one is skipped if its period passes
  * without a new job, or if it is begun and not finished.  Either can be caught up for a while. Each
- * lock has a schedule of its own.  Times are cluster time.  Copy a struct jobs with `=`. */
+ * lock has a schedule of its own.  An application's repeated jobs are counted here, too.  Times are
+ * cluster time.  Copy a struct jobs with `=`. */
 #pragma once
 
 #include <stdbool.h>

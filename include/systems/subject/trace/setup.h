@@ -97,6 +97,8 @@ struct system_setup {
     uint8_t app_count;                          /* its processes, one for each --app */
     char app[APP_PROCESSES_MAX][PROGRAM_BYTES]; /* their commands; "" after the last */
     char request[PROGRAM_BYTES];
+    int64_t max_lost_jobs, max_duplicate_jobs;
+    int64_t job_timeout_us; /* 0: JOB_TIMEOUT_US */
 
     /* For nodes that print their work: one's own system, or a service (assets/manual/locks.md),
      * whose store `system` and `title` describe. */

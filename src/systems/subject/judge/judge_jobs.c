@@ -11,8 +11,10 @@
 #include "core/trace/summary.h"
 #include "systems/subject/judge/judges.h"
 #include "systems/subject/judge/properties.h"
+#include "systems/subject/trace/app_jobs.h"
 #include "systems/subject/trace/job_words.h"
 #include "systems/subject/trace/jobs.h"
+#include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work_summary.h"
 
@@ -20,9 +22,10 @@ enum { REPORTED_MAX = 20 }; /* further repeated jobs are only counted */
 
 void judge_repeated_jobs(struct monitor *monitor, const struct event *event,
                          enum property property) {
+    const int64_t excess = system_state(&monitor->state)->jobs.repeated -
+                           system_setup(&monitor->header)->max_duplicate_jobs;
     struct job_repeat repeat;
-    if (!job_is_repeated(event, &repeat) ||
-        system_state(&monitor->state)->jobs.repeated > REPORTED_MAX)
+    if (!job_is_repeated(event, &repeat) || excess <= 0 || excess > REPORTED_MAX)
         return;
 
     struct text detail = violations_add(&monitor->found, property, "%s", "");
@@ -50,8 +53,16 @@ void judge_jobs_time(struct monitor *monitor, int64_t now_us) {
 
 void judge_skipped_jobs(struct monitor *monitor, const struct event *event,
                         enum property property) {
-    (void)property;
+    const struct app_jobs *jobs = &system_state(&monitor->state)->app.jobs;
+    int64_t *reported = &system_monitor(monitor)->reported_lost_jobs;
     judge_jobs_time(monitor, event->t_us);
+    if (jobs->lost <= time_max(*reported, system_setup(&monitor->header)->max_lost_jobs))
+        return;
+
+    *reported = jobs->lost;
+    violations_add(&monitor->found, property, "%s job%s began and did not end, such as `%s`",
+                   short_count((uint64_t)jobs->lost).data, plural((uint64_t)jobs->lost),
+                   jobs->first_lost);
 }
 
 static bool has_finished_none(const struct monitor *monitor) {
@@ -81,7 +92,15 @@ void judge_jobs_unjudged(const struct monitor *monitor, struct unjudged *out) {
 bool judge_jobs_describe_breach(enum property property, const struct summary *summary,
                                 struct text *out) {
     const struct job_examples *examples = summary_job_examples(summary);
-    if (property == PROPERTY_J1 && examples->repeat.times > 0)
+    const uint64_t count =
+        (uint64_t)(property == PROPERTY_J1 ? summary->app.duplicate_jobs : summary->app.lost_jobs);
+
+    if (summary->app.has_jobs && (property == PROPERTY_J1 || property == PROPERTY_J2))
+        text_addf(out, "your application %s %s job%s%s", property == PROPERTY_J1 ? "ended" : "lost",
+                  short_count(count).data, plural(count), property == PROPERTY_J1 ? " twice" : "");
+    else if (!summary->jobs.applies)
+        return false;
+    else if (property == PROPERTY_J1 && examples->repeat.times > 0)
         job_repeat_describe(&examples->repeat, out);
     else if (property == PROPERTY_J2 && examples->skip.count > 0)
         job_skip_describe(&examples->skip, out);

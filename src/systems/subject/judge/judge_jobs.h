@@ -1,4 +1,5 @@
-/* Judges that no job is finished twice, and none is skipped without an excuse. */
+/* Checks that no job of a service or an application is finished twice, and that none is skipped
+ * without an excuse, or lost. */
 #pragma once
 
 #include <stdbool.h>

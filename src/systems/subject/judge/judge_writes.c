@@ -171,6 +171,8 @@ static struct timed_failure span_of_stale_reads(const struct monitor *monitor) {
 static struct timed_failure span(const struct monitor *monitor, const struct event *violation) {
     if (violation->property == PROPERTY_A1)
         return judge_app_span(monitor);
+    if (violation->property == PROPERTY_J2 && system_state(&monitor->state)->app.exists)
+        return TIMED_FAILURE_CERTAIN; /* later jobs have ended on the same machine */
     if (violation->property == PROPERTY_M1)
         return judge_members_span(monitor);
     if (violation->property == PROPERTY_R1)
@@ -261,15 +263,10 @@ static const struct own_reason no_lookup = {
     .forbids_pass = true,
 };
 
-static const struct own_reason app_not_back = {
-    .words = "the run ended before its time was up",
-    .forbids_pass = true,
-    .doubt = "your application was not back yet when the run ended",
-};
-
 static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
     const struct system_state *own = system_state(&monitor->state);
     const bool limits_stale = system_setup(&monitor->header)->max_stale_us > 0;
+    const struct own_reason *app_doubt = judge_app_doubt(&own->app, now_us);
     struct unjudged out = judge_programs_unjudged(monitor, now_us);
     if (own->has_work || goes_by_writers(monitor)) {
         const int64_t split_us = summary_of(&monitor->state, now_us).split_brain_us;
@@ -283,9 +280,9 @@ static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
     if (!state_is_ready(&monitor->state)) {
         out.why[PROPERTY_S2] = UNJUDGED_NOT;
         out.why[PROPERTY_W1] = UNJUDGED_UNSTARTED;
-    } else if (judge_app_is_undecided(monitor, now_us)) {
+    } else if (app_doubt != NULL) {
         out.why[PROPERTY_A1] = UNJUDGED_OWN;
-        out.own = &app_not_back;
+        out.own = app_doubt;
     } else if (!own->has_clients) {
         if (out.why[PROPERTY_S2] == UNJUDGED_LEASE) /* which a poll cannot report */
             out.why[PROPERTY_S2] = UNJUDGED_OWN;

@@ -29,6 +29,7 @@ struct system_monitor {
     int64_t reported_stale_us;      /* when the last such stretch that was reported ended */
 
     uint64_t long_app_outage, overdue_app_outage; /* the numbers of the last that were reported */
+    int64_t reported_lost_jobs;
 
     /* For each lock, the last sum of overlaps that was reported. */
     struct reported_sum {

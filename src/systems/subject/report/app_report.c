@@ -2,19 +2,27 @@
 #include "systems/subject/report/app_report.h"
 
 #include "core/base/node.h"
+#include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/trace/kinds.h"
 #include "core/trace/summary.h"
 #include "report/timeline.h"
+#include "runtime/program/last_words.h"
+#include "systems/subject/judge/judge_app.h"
+#include "systems/subject/judge/properties.h"
+#include "systems/subject/trace/app_baseline.h"
+#include "systems/subject/trace/job_words.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 
 #define NOTABLE_US (3 * US_PER_S) /* so much longer than the cluster's outage needs a reason */
 #define SLOW_GAP_US US_PER_S
 
-/* Has the worst outage passed the limit, and not ended since? */
+/* ---- the worst outage ---- */
+
+/* Does it go on? */
 static bool is_stuck(const struct app *app) {
-    return app_is_overdue(app) && app->last.from_us == app->worst.from_us;
+    return app->has_outage && app->last.from_us == app->worst.from_us;
 }
 
 static void add_wait(const struct app *app, const struct trace_header *header, struct text *out) {
@@ -56,58 +64,159 @@ static void add_reason(const struct app *app, const struct trace_header *header,
 }
 
 static bool is_far_behind(const struct app *app) {
-    return app->worst.is_overdue || app->worst.behind_us >= NOTABLE_US + app->rhythm.longest_gap_us;
+    return app->worst.is_overdue ||
+           app->worst.behind_us >= NOTABLE_US + app->baseline.all.longest_gap_us;
 }
 
-/* Was the cluster down, too, for nearly all of the worst outage?  Then no advice would help. */
-static bool has_kept_up(const struct app *app) {
-    return app->worst.cluster_down_us > 0 && !is_far_behind(app);
+static void describe_outage(const struct app *app, const struct ended_run *run, struct text *out) {
+    const struct app_summary *summary = &run->summary->app;
+    const bool fails = app_outage_fails(app, &app->worst);
+    if (!summary->is_measured || (!fails && !is_far_behind(app)))
+        return;
+
+    /* Otherwise the reason of the verdict has the numbers. */
+    if (run->violated != PROPERTY_A1) {
+        text_add(out, is_stuck(app) ? "Your application did not recover: "
+                                    : "Your application was slow to recover: ");
+        judge_app_describe_symptom(summary, out);
+        text_add(out, ". ");
+    }
+
+    /* If the cluster was down, too, for nearly all of the outage, no advice would help. */
+    if (app->worst.cluster_down_us > 0 && !is_far_behind(app))
+        text_addf(out, "The cluster itself did not serve for %s.",
+                  summary_time(app->worst.cluster_down_us).data);
+    else
+        add_reason(app, run->header, out);
+    text_add_char(out, '\n');
 }
 
-void app_report_describe(const struct app *app, const struct trace_header *header, bool is_reason,
-                         struct text *out) {
-    const struct app_outage *worst = &app->worst;
-    const bool is_too_long =
-        header->max_downtime_us > 0 && worst->length_us > header->max_downtime_us;
-    if (is_too_long || is_far_behind(app)) {
-        if (!is_reason)
-            text_addf(out, "Your application was not served for %s%s. ",
-                      worst->is_overdue ? "at least " : "", summary_time(worst->length_us).data);
+/* ---- the rest ---- */
 
-        if (has_kept_up(app))
-            text_addf(out, "The cluster itself did not serve for %s.",
-                      summary_time(worst->cluster_down_us).data);
-        else
-            add_reason(app, header, out);
-        text_add_char(out, '\n');
+static void describe_jobs(const struct system_state *state, const struct trace_header *header,
+                          struct text *out) {
+    const struct app_jobs *jobs = &state->app.jobs;
+    const struct system_setup *setup = system_setup(header);
+
+    if (jobs->lost > 0) {
+        text_addf(out, "The job `%s` began, and had not ended %s after the recovery. ",
+                  jobs->first_lost, short_duration(jobs->timeout_us).data);
+        if (jobs->late > 0)
+            text_addf(out, "Of the lost jobs, %s ended later. ",
+                      short_count((uint64_t)jobs->late).data);
+        text_add(out, "If your queue redelivers late, wait longer with --set job-timeout=DUR.");
+        text_add(out, jobs->lost > setup->max_lost_jobs
+                          ? " To allow lost jobs, give --set max-lost-jobs=N.\n"
+                          : "\n");
     }
 
-    if (app->exits > 0) {
-        text_addf(out, "Your application was started again after %s exit%s with status %u",
-                  short_count(app->exits).data, app->exits > 1 ? "s, the last" : "",
-                  (unsigned)app->exit_status);
-        if (app->last_words[0] != '\0')
-            text_addf(out, " and `%s`", app->last_words);
-        text_add(out, ".\n");
+    if (state->jobs.repeated > setup->max_duplicate_jobs) {
+        text_add(out, "Among the duplicates, ");
+        job_repeat_describe(&state->jobs.repeat[0], out);
+        text_add(out, ". If your queue delivers at least once, allow that with --set "
+                      "max-duplicate-jobs=N.\n");
     }
+}
 
-    if (app->rhythm.longest_gap_us >= SLOW_GAP_US)
+static void describe_missing_baseline(const struct app *app, struct text *out) {
+    const struct app_baseline *baseline = &app->baseline;
+    const uint8_t sparse = app_baseline_sparse_source(baseline);
+    const uint64_t count =
+        sparse < APP_SOURCES ? baseline->source[sparse].count : baseline->all.count;
+
+    text_addf(out, "Before any fault, %s succeeded %s time%s",
+              sparse < APP_SOURCES ? app_source_name(app->processes, sparse).data
+                                   : "your application",
+              short_count(count).data, plural(count));
+    if (baseline->all.longest_gap_us >= SLOW_GAP_US)
+        text_addf(out, ", with gaps of up to %s", summary_time(baseline->all.longest_gap_us).data);
+    text_add(out, ". Give it more load, or more time with --set patience=DUR.\n");
+}
+
+void app_report_describe(const struct ended_run *run, struct text *out) {
+    const struct system_state *state = run->own_state;
+    const struct app *app = &state->app;
+    if (!app->exists)
+        return;
+
+    describe_outage(app, run, out);
+    describe_jobs(state, run->header, out);
+    if (app->condition == APP_NO_BASELINE)
+        describe_missing_baseline(app, out);
+    else if (app->baseline.all.longest_gap_us >= SLOW_GAP_US)
         text_addf(out,
                   "Your application had gaps of %s without any fault, so its downtime can be off "
                   "by that much.\n",
-                  summary_time(app->rhythm.longest_gap_us).data);
+                  summary_time(app->baseline.all.longest_gap_us).data);
+
+    if (app->exits > 0) {
+        text_addf(out, "Your application was started again after %s exit%s",
+                  short_count(app->exits).data, app->exits > 1 ? "s, the last" : "");
+        if (app->processes > 1)
+            text_addf(out, " of %s", app_source_name(app->processes, app->exit_source).data);
+        text_addf(out, " with status %u", (unsigned)app->exit_status);
+        if (app->exit_line[0] != '\0')
+            text_addf(out, " and `%s`", app->exit_line);
+        text_add(out, ".\n");
+    }
 }
 
-void app_report_write(const struct app *app, struct writer *out) {
+void app_report_describe_caveats(const struct app *app, struct text *out) {
+    if (app->condition != APP_RECOVERED)
+        return;
+
+    const struct app_evidence *seen = &app->seen;
+    if (app->faulted_us > 0 && !seen->is_of_request && last_words_names_error(seen->error))
+        text_addf(out, "Your application is within the tolerance, but was still printing `%s`.\n",
+                  seen->error);
+    else if (app->faulted_us > 0 && seen->is_of_request)
+        text_addf(out,
+                  "Your application is within the tolerance, but requests were still failing "
+                  "with %s.\n",
+                  seen->error);
+
+    const bool has_lines = app->baseline.source[APP_REQUESTS].count == 0 || app->has_jobs;
+    for (uint8_t i = 0; i < app->processes && app->processes > 1 && has_lines; i++) {
+        if (app->baseline.source[i].count == 0)
+            text_addf(out, "No line of %s matched in the baseline, so it did not have to work.\n",
+                      app_source_name(app->processes, i).data);
+    }
+}
+
+/* ---- JSON and the timeline ---- */
+
+static void write_metrics(struct writer *out, const char *key, const struct app_metrics *metrics) {
+    writer_begin(out, key, '{');
+    writer_literal(out, "throughput_per_s", text_temp("%.3f", metrics->throughput));
+    writer_literal(out, "error_rate", text_temp("%.3f", metrics->error_rate));
+    writer_put(out, "longest_gap_us", metrics->longest_gap_us);
+    writer_end(out);
+}
+
+void app_report_write(const struct ended_run *run, struct writer *out) {
+    static const char *const symptoms[] = {
+        [APP_SYMPTOM_STOPPED] = "stopped", [APP_SYMPTOM_GAPS] = "gaps",
+        [APP_SYMPTOM_SLOW] = "slow",       [APP_SYMPTOM_ERRORS] = "errors",
+        [APP_SYMPTOM_SILENT] = "silent",
+    };
+    const struct app *app = &((const struct system_state *)run->own_state)->app;
+    const struct app_summary *summary = &run->summary->app;
     const struct app_evidence *seen = &app->worst.evidence;
     if (!app->exists)
         return;
 
     const bool waits = app->outage_count > 0 && seen->awaited != NODE_NONE;
     writer_begin(out, "app", '{');
+    writer_bool(out, "recovered", app->condition == APP_RECOVERED);
     writer_put(out, "outages", app->outage_count);
     writer_put(out, "exits", app->exits);
-    writer_put(out, "usual_gap_us", app->rhythm.longest_gap_us);
+    if (summary->is_measured)
+        write_metrics(out, "baseline", &summary->before);
+    if (summary->is_measured && app->outage_count > 0) {
+        writer_put(out, "symptom", symptoms[summary->symptom]);
+        write_metrics(out, "outage", &summary->after);
+    }
+
     writer_put(out, "waits_on", waits ? node_name(seen->awaited) : NULL);
     writer_put(out, "error", seen->error[0] != '\0' ? seen->error : NULL);
     writer_end(out);
@@ -115,12 +224,13 @@ void app_report_write(const struct app *app, struct writer *out) {
 
 void app_report_update_lane(struct run_record *record) {
     const struct app *app = &system_state(&record->state)->app;
-    const struct lane_stretch outage = { app->last.from_us, .state = LANE_UNSERVED };
+    const struct app_span span = app_last_span(app);
+    const struct lane_stretch outage = { span.from_us, .state = LANE_UNSERVED };
     const struct lane_stretch served = { app->served_us, .state = LANE_SERVED };
 
-    /* A short outage is known only once it has ended. */
-    if (app->outage_count > 0 && app->last.from_us + app->last.length_us >= app->served_us)
+    /* A short gap is known only once it has ended, and a low throughput some windows later. */
+    if (app->span_count > 0 && span.until_us >= app->served_us)
         timeline_set(&record->timeline, TIMELINE_APP, outage);
-    if (app->served_us > 0 && !app->is_down)
+    if (app->served_us > 0 && !app_is_down(app))
         timeline_set(&record->timeline, TIMELINE_APP, served);
 }

@@ -117,6 +117,11 @@ static void explain_settings(const struct system_setup *setup, const char *meani
 
     meaning[SETTING_APP] = "The application that ran outside the cluster.";
     meaning[SETTING_WORKS] = "The application was served whenever it printed such a line.";
+    meaning[SETTING_BEGINS] = "With such a line, a job of the application began.";
+    meaning[SETTING_ENDS] = "With such a line, it ended.";
+    meaning[SETTING_MAX_LOST_JOBS] = "The test fails if more jobs than this never end.";
+    meaning[SETTING_MAX_DUPLICATE_JOBS] = "The test fails if more jobs than this end twice.";
+    meaning[SETTING_JOB_TIMEOUT] = "Jobs that were open so long after the recovery were lost.";
     meaning[SETTING_REQUEST] = "The application was served whenever this command succeeded.";
     meaning[SETTING_IDLE] = "A longer time without being served was an outage of the application.";
 
@@ -264,7 +269,7 @@ static bool record_event(struct run_record *record, const struct event *event) {
         return true;
     }
 
-    if (kind == SYSTEM_EVENT_APP_SERVED || kind == SYSTEM_EVENT_APP_UNSERVED)
+    if (kind == SYSTEM_EVENT_APP_SERVED || kind == SYSTEM_EVENT_APP_STATUS)
         app_report_update_lane(record);
     return sandbox_record_event(record, event);
 }
@@ -306,6 +311,7 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
 
     if (run->summary->counts_writes)
         describe_clients(run->summary, details != NULL, remarks);
+    app_report_describe_caveats(&state->app, remarks);
 
     if (state->has_work) {
         service_report_describe_work(run, remarks);
@@ -321,7 +327,7 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
 
 static void explain(const struct ended_run *run, struct text *out) {
     const struct system_state *state = run->own_state;
-    app_report_describe(&state->app, run->header, run->violated == PROPERTY_A1, out);
+    app_report_describe(run, out);
 
     const struct work_overlap worst = work_cost(&state->work, run->end_us).worst;
     if (worst.number > 0 && state->work.ready_us != TIME_NEVER) {
@@ -381,7 +387,7 @@ static void remedy(const struct ended_run *run, enum property violated, struct t
 
 static void write_result(const struct ended_run *run, struct writer *out) {
     const struct system_state *state = run->own_state;
-    app_report_write(&state->app, out);
+    app_report_write(run, out);
     sandbox_write_setup(run, out);
     if (state->has_work)
         service_report_write_work(run, out);

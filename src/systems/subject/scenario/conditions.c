@@ -212,9 +212,7 @@ static const struct condition_judge action_judge = {
 /* ---- the application ---- */
 
 static bool is_app_settled(const struct condition_query *query, struct condition_watch *watch) {
-    const struct system_state *own = system_state(query->state);
-    (void)watch;
-    return app_has_settled(&own->app, own->writes.faulted_us, query->state->now_us);
+    return app_has_settled(&system_state(query->state)->app, watch->begun_us, query->state->now_us);
 }
 
 static const struct condition_judge app_judge = { .holds = is_app_settled };
@@ -238,6 +236,12 @@ static struct node_set unhealthy_nodes(const struct condition_query *query,
                : SET_EMPTY;
 }
 
+static bool awaits_app(const struct condition_query *query) {
+    const struct app *app = &system_state(query->state)->app;
+    return system_condition_is(query->condition, SYSTEM_CONDITION_STEADY) && app_is_checked(app) &&
+           app->condition != APP_RECOVERED;
+}
+
 static int64_t look_for_streak(const struct condition_query *query, struct condition_watch *watch) {
     struct streak *streak = &system_watch(watch)->streak;
     const int64_t now_us = query->now_us;
@@ -250,7 +254,9 @@ static int64_t look_for_streak(const struct condition_query *query, struct condi
 
     const int64_t until_us =
         time_plus(streak->first_us, steady_window_us(query->state, WORK_OVERLAP_US));
-    return streak_reaches(streak, query->state, until_us, now_us) ? now_us : TIME_NEVER;
+    return streak_reaches(streak, query->state, until_us, now_us) && !awaits_app(query)
+               ? now_us
+               : TIME_NEVER;
 }
 
 static void explain_streak(const struct condition_query *query, const struct condition_watch *watch,
@@ -261,6 +267,8 @@ static void explain_streak(const struct condition_query *query, const struct con
         steady_describe_unhealthy(query->state, unhealthy, query->now_us, out);
     else if (system_watch(watch)->streak.first_us == TIME_NEVER)
         text_add(out, steady_unserved_text(query->state));
+    else if (awaits_app(query))
+        text_add(out, "your application has not recovered");
     else
         text_add(out, "it has not held for long enough");
 }
@@ -381,7 +389,7 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_APP_SETTLED] = {
         .words = "app settled",
         .syntax = "app settled",
-        .help = "the application was served since the last fault, or its time is up, or the "
+        .help = "the application has recovered from the last fault, or its time is up, or the "
                 "cluster does not serve either",
         .shape = ARGUMENTS_NOTHING,
         .judge = &app_judge,
@@ -409,7 +417,8 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_STEADY] = {
         .words = "steady",
         .syntax = "steady",
-        .help = "likewise, while all nodes run and have their roles; `ready` compares their data",
+        .help = "likewise, while all nodes run and have their roles, and the application has "
+                "recovered; `ready` compares their data",
         .shape = ARGUMENTS_NOTHING,
         .traits = NEEDS_LEADER,
         .judge = &streak_judge,

@@ -25,11 +25,15 @@
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/app.h"
+#include "systems/subject/trace/app_jobs.h"
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/report/configuration_report.h"
 #include "systems/subject/trace/writes.h"
+
+/* An error that outlasts the cluster's outage by this much is worth a line of its own. */
+#define APP_BEHIND_US (3 * US_PER_S)
 
 /* ---- which is meant ---- */
 
@@ -187,6 +191,25 @@ static enum err dry_run(const struct trace_header *header, struct text *remark,
 
 /* ---- the end ---- */
 
+static void describe_app_trouble(const struct app *app, int64_t now_us, struct unfinished *out) {
+    const struct app_evidence *seen = &app->seen;
+    struct text text = text_in(out->trouble, sizeof out->trouble);
+    int64_t left_us = app->limit_us - app->behind_us;
+    if (app->max_downtime_us > 0)
+        left_us = time_min(left_us, app->max_downtime_us - app->last.length_us);
+
+    const bool is_behind = app->behind_us >= APP_BEHIND_US && app_cluster_serves(app, now_us);
+    if (is_behind && left_us >= US_PER_S && app->condition != APP_OBSERVED)
+        text_addf(&text, "; %lld s left", (long long)(left_us / US_PER_S));
+    if (seen->error[0] != '\0')
+        text_addf(&text, seen->is_of_request ? "; requests fail with %s" : "; the app prints `%s`",
+                  seen->error);
+    else if (seen->awaited != NODE_NONE)
+        text_addf(&text, "; the app waits on %s", node_name(seen->awaited));
+
+    out->is_urgent = is_behind && app_is_down(app) && seen->error[0] != '\0';
+}
+
 static void find_unfinished(const struct state *state, struct unfinished *out) {
     const struct writes *writes = &system_state(state)->writes;
     out->busy = state_acting(state);
@@ -195,8 +218,12 @@ static void find_unfinished(const struct state *state, struct unfinished *out) {
         out->member_check = &system_commands[SYSTEM_COMMAND_CHECK_MEMBERS];
 
     const struct app *app = &system_state(state)->app;
-    if (app->is_down && !app_is_overdue(app) && app_cluster_serves(app, state->now_us))
-        out->result = "your application to be served";
+    if (app->has_outage)
+        describe_app_trouble(app, state->now_us, out);
+    if (app->condition == APP_RECOVERED && app->jobs.stage == APP_JOBS_AWAITED)
+        out->result = "your application's open jobs to end (--set job-timeout)";
+    else if (app_deadline_us(app, 0) != TIME_PAST && app_cluster_serves(app, state->now_us))
+        out->result = "your application to recover";
     if (!system_state(state)->has_clients)
         return;
 
@@ -244,10 +271,10 @@ static const struct catalog catalog = {
     .scenarios = system_scenarios,
     .aliases = aliases,
     /* Each has its own commands and time limits, in its file. */
-    .not_inherited = SETTINGS_OF_SERVICES | SETTINGS_OF_APPS | SETTINGS_OF_WORK |
-                     SETTINGS_OF_SHAPE | SETTING_BIT(STATE) | SETTING_BIT(CLIENT) |
-                     SETTING_BIT(FAILOVER) | SETTING_BIT(OVERLAP) | SETTING_BIT(VOTERS) |
-                     SETTING_BIT(CONFIG),
+    .not_inherited = SETTINGS_OF_SERVICES | SETTINGS_OF_APPS | SETTINGS_OF_APP_JOBS |
+                     SETTINGS_OF_WORK | SETTINGS_OF_SHAPE | SETTING_BIT(STATE) |
+                     SETTING_BIT(CLIENT) | SETTING_BIT(FAILOVER) | SETTING_BIT(OVERLAP) |
+                     SETTING_BIT(VOTERS) | SETTING_BIT(CONFIG),
     /* Not all of ours, since systems have some of those names, too: Redis --quorum, NATS --trace.
      */
     .reserved_options =

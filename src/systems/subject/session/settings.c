@@ -14,6 +14,7 @@
 #include "systems/subject/session/stores.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/subjects.h"
+#include "systems/subject/trace/app_jobs.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/work.h"
 
@@ -57,6 +58,23 @@ static bool read_max_lost(struct reader *in, struct settings *out) {
 
 static void print_max_lost(const struct settings *settings, struct text *out) {
     text_addf(out, " %lld", (long long)system_setup(settings)->max_lost.count);
+}
+
+static bool read_max_lost_jobs(struct reader *in, struct settings *out) {
+    return reader_int(in, "a number of jobs", 0, UINT32_MAX, &system_setup(out)->max_lost_jobs);
+}
+
+static void print_max_lost_jobs(const struct settings *settings, struct text *out) {
+    text_addf(out, " %lld", (long long)system_setup(settings)->max_lost_jobs);
+}
+
+static bool read_max_duplicate_jobs(struct reader *in, struct settings *out) {
+    return reader_int(in, "a number of jobs", 0, UINT32_MAX,
+                      &system_setup(out)->max_duplicate_jobs);
+}
+
+static void print_max_duplicate_jobs(const struct settings *settings, struct text *out) {
+    text_addf(out, " %lld", (long long)system_setup(settings)->max_duplicate_jobs);
 }
 
 static bool read_store_nodes(struct reader *in, struct settings *out) {
@@ -179,6 +197,16 @@ static const struct setting_info rows[] = {
                      "the period of a scheduled job; with a group `job`, each period must have one",
                      VALUE_TIMER, OWN(every_us), .is_option = true, .heading = HEADING_SERVICE,
                      .property = "at-least-once" },
+    [ROW(MAX_LOST_JOBS)] = { "max-lost-jobs", "N", "fail if more of its jobs begin and never end",
+                             VALUE_OTHER, OWN(max_lost_jobs), .heading = HEADING_APP,
+                             .read = read_max_lost_jobs, .print = print_max_lost_jobs },
+    [ROW(MAX_DUPLICATE_JOBS)] = { "max-duplicate-jobs", "N", "fail if more of its jobs end twice",
+                                  VALUE_OTHER, OWN(max_duplicate_jobs), .heading = HEADING_APP,
+                                  .read = read_max_duplicate_jobs,
+                                  .print = print_max_duplicate_jobs },
+    [ROW(JOB_TIMEOUT)] = { "job-timeout", "DUR",
+                           "how long to wait for its open jobs after it has recovered", VALUE_TIMER,
+                           OWN(job_timeout_us), .heading = HEADING_APP },
     { .word = NULL },
 };
 
@@ -232,6 +260,13 @@ static void add_default(enum setting setting, bool is_replaced, struct text *out
     case SETTING_MAX_LOST:
         text_add(out, " 0; a store has no limit");
         break;
+    case SETTING_MAX_LOST_JOBS:
+    case SETTING_MAX_DUPLICATE_JOBS:
+        text_add(out, " 0");
+        break;
+    case SETTING_JOB_TIMEOUT:
+        text_addf(out, " %s", short_duration(JOB_TIMEOUT_US).data);
+        break;
     default:
         break;
     }
@@ -249,10 +284,9 @@ static void restore_service_settings(struct settings *settings) {
 static void leave_out_unknown_app(struct settings *settings) {
     struct system_setup *setup = system_setup(settings);
     if (setup->has_app && setup_count_app_commands(setup) == 0) {
-        setup->works[0] = '\0';
-        setup->begins[0] = '\0';
-        setup->ends[0] = '\0';
-        setup->idle_us = 0;
+        setup->works[0] = setup->begins[0] = setup->ends[0] = '\0';
+        setup->idle_us = setup->job_timeout_us = 0;
+        setup->max_lost_jobs = setup->max_duplicate_jobs = 0;
     }
 }
 
@@ -268,7 +302,7 @@ const struct subject_settings service_settings = {
     .rows = rows,
     .lacks = SETTING_BIT(STATE) | SETTING_BIT(OUTSIDE_CLIENT) | SETTING_BIT(LOOKUP) |
              SETTING_BIT(MAX_STALE) | SETTING_BIT(VOTERS) | SETTING_BIT(SWITCHOVER_FIRST) |
-             SETTINGS_OF_SHAPE | SETTINGS_OF_APPS,
+             SETTINGS_OF_SHAPE | SETTINGS_OF_APPS | SETTINGS_OF_APP_JOBS,
     .shares = SETTING_BIT(LEASE),
     .usage =
         "a service with a lock: --store STORE --works REGEX -- SERVICE (ringleader help locks)",

@@ -250,14 +250,12 @@ static enum err choose_clients(const struct system_file *file, struct settings *
 /* Checks the options for an application, and notes whether there is one. */
 static enum err choose_app(struct settings *settings, struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
-    const bool has_request = setup->request[0] != '\0', has_works = setup->works[0] != '\0';
+    const bool has_request = setup->request[0] != '\0';
+    const bool has_lines = setup->works[0] != '\0' || setup->ends[0] != '\0';
     setup->app_count = setup_count_app_commands(setup);
     setup->has_app = setup->app_count > 0;
-    if (setup->begins[0] != '\0' || setup->ends[0] != '\0')
-        return err_describe(info, ERR_USAGE,
-                            setup->has_app
-                                ? "--app takes --works or --request, but no --begins or --ends"
-                                : "--ends needs --begins or --works");
+    if (!setup->has_app && setup->ends[0] != '\0')
+        return err_describe(info, ERR_USAGE, "--ends needs --begins or --works");
     if (setup->every_us > 0)
         return err_describe(info, ERR_USAGE,
                             "--every is the period of a service's jobs, so it needs --works or "
@@ -268,12 +266,27 @@ static enum err choose_app(struct settings *settings, struct err_info *info) {
     if (!setup->has_app)
         return ERR_NONE;
 
-    if (has_request == has_works)
+    if (setup->begins[0] != '\0' && !has_lines)
         return err_describe(info, ERR_USAGE,
-                            "--app needs either --works REGEX, for a line that it prints whenever "
-                            "it was served, or --request COMMAND, which succeeds when it is");
+                            "--begins needs --ends, for the line with which a job is done");
+    if (!has_request && !has_lines)
+        return err_describe(info, ERR_USAGE,
+                            "--app needs --works REGEX, for a line that it prints whenever it was "
+                            "served, or --request COMMAND, which succeeds when it is");
 
     return patterns_check(setup, info);
+}
+
+static enum err check_job_limits(const struct system_setup *setup, struct err_info *info) {
+    if ((setup->max_lost_jobs > 0 || setup->job_timeout_us > 0) &&
+        (!setup->has_app || setup->begins[0] == '\0'))
+        return err_describe(
+            info, ERR_USAGE, "`%s` needs --app, with --begins and --ends",
+            setting_word(setup->job_timeout_us > 0 ? SETTING_JOB_TIMEOUT : SETTING_MAX_LOST_JOBS));
+    if (setup->max_duplicate_jobs > 0 && (!setup->has_app || !setup->groups.has_job))
+        return err_describe(info, ERR_USAGE,
+                            "`max-duplicate-jobs` needs --app, and a pattern with a group `job`");
+    return ERR_NONE;
 }
 
 /* Checks the options for one's own system whose nodes print their work. */
@@ -321,6 +334,8 @@ static enum err check_commands(struct settings *settings, struct err_info *info)
     enum err err = programs_are_service(&settings->programs)  ? stores_check_options(settings, info)
                    : programs_print_work(&settings->programs) ? choose_work(settings, info)
                                                               : choose_app(settings, info);
+    if (err == ERR_NONE)
+        err = check_job_limits(setup, info);
     if (err == ERR_NONE && settings->engine != ENGINE_THREADS)
         err = err_describe(info, ERR_USAGE, "--engine sim is not for a real system or a service");
     if (err == ERR_NONE)

@@ -16,6 +16,7 @@
 #include "systems/subject/tell/why_service.h"
 #include "systems/subject/tell/why_system.h"
 #include "systems/subject/tell/work_log.h"
+#include "systems/subject/trace/app.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/setup.h"
@@ -106,22 +107,40 @@ static void narrate_system_setup(const struct trace_header *header, struct text 
 /* The stale reads that a reading has found so far.  At its end each client gets one line. */
 struct untold_reads {
     struct stale_batch of_client[CLIENTS_MAX];
+    uint8_t app_condition; /* the enum app_condition that was printed last */
 };
 OWN_FITS(struct untold_reads, struct narration_sink);
+
+/* Prints changes of the application's condition, in place of its status events. */
+static bool narrate_app(struct narration_sink *sink, const struct app *app, int64_t t_us) {
+    static const char *const lines[] = {
+        [APP_RECOVERED] = "your application has recovered",
+        [APP_OBSERVED] = "your application is served again",
+        [APP_STOPPED] = "your application is not served",
+        [APP_DEGRADED] = "your application is degraded",
+    };
+    uint8_t *printed = &OWN_DATA(struct untold_reads, sink)->app_condition;
+    const bool is_news = app_is_down(app) ||
+                         (app->condition == APP_OBSERVED && *printed == APP_STOPPED) ||
+                         (app->condition == APP_RECOVERED && *printed != 0);
+
+    if (is_news && app->condition != *printed) {
+        sink->put_line(sink, t_us, lines[app->condition]);
+        *printed = app->condition;
+    }
+
+    return true;
+}
 
 static bool narrate_system_event(struct narration_sink *sink, const struct state *before,
                                  const struct event *event) {
     struct stale_batch *untold = OWN_DATA(struct untold_reads, sink)->of_client;
     const enum system_event_kind kind = system_event_kind(event);
-    const bool was_down = system_state(before)->app.is_down;
     if (system_state(before)->has_roles_by_work && narrate_service_event(sink, before, event))
         return true;
 
-    if (!sink->is_verbose &&
-        kind == (was_down ? SYSTEM_EVENT_APP_SERVED : SYSTEM_EVENT_APP_UNSERVED))
-        sink->put_line(sink, event->t_us,
-                       was_down ? "your application is served again"
-                                : "your application is not served");
+    if (kind == SYSTEM_EVENT_APP_STATUS)
+        return narrate_app(sink, &system_state(before)->app, event->t_us);
 
     /* Only the first exit of a server is printed, and none that a command has caused. */
     if (kind == SYSTEM_EVENT_SERVER_EXIT && !sink->is_verbose && event->node < NODES_MAX)

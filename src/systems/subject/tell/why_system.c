@@ -253,8 +253,10 @@ static const char *const own_meanings[SYSTEM_EVENT_NONE + 1] = {
     [SYSTEM_EVENT_SERVER] =
         "the server is the database. It is up to its manager to notice what happens to it",
     [SYSTEM_EVENT_WORK] = "this line matches --works, --begins or --ends",
-    [SYSTEM_EVENT_APP_SERVED] = "it has printed a line of --works, or a --request has succeeded",
-    [SYSTEM_EVENT_APP_UNSERVED] = "this gap is longer than those that it had before any fault",
+    [SYSTEM_EVENT_APP_SERVED] =
+        "it has printed a line of --works or --ends, or a --request has succeeded",
+    [SYSTEM_EVENT_APP_ERROR] = "a --request has failed, or a line that the baseline lacks recurs",
+    [SYSTEM_EVENT_APP_JOB] = "this line has matched a pattern with a group `job`",
     [SYSTEM_EVENT_APP_EXIT] = "it has ended by itself; ringleader never ends it for its silence",
     [SYSTEM_EVENT_READ] = "an acknowledged write that such a read does not find counts as lost",
 };
@@ -281,7 +283,8 @@ static const char *meaning_of(const struct state *state, const struct event *eve
                               : NULL;
     case EVENT_VIOLATION:
         if (event->property == PROPERTY_A1)
-            return "the application was not served for too long. Its driver has to notice a "
+            return "the application stayed below its baseline for too long. Its driver has to "
+                   "notice a "
                    "failover, and to find the new leader";
         if (event->property == PROPERTY_R1)
             return "reads lacked writes that had been acknowledged before. This is common when a "

@@ -1,61 +1,57 @@
-/* All follows from events, and nothing from the passing of time: while the application is not
- * served, an event says so twice a second. */
+/* All follows from events, and nothing from the passing of time: a status event comes twice a
+ * second, whatever the application does. */
 #include "systems/subject/trace/app.h"
 
 #include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 #include "core/trace/availability.h"
 #include "core/trace/busy.h"
+#include "core/trace/command.h"
+#include "systems/subject/trace/app_baseline.h"
+#include "systems/subject/trace/app_jobs.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/writes.h"
 
-#define USUAL_LIMIT_US (120 * US_PER_S)
-#define IDLE_MARGIN_US (400 * US_PER_MS)
 #define UNDER_WAY_US (300 * US_PER_MS) /* from the cluster's answer to the application's line */
 
 /* A cluster that serves shows that at least so often. */
 #define CLUSTER_GAP_US (2 * WRITES_LAG_US)
 
-/* ---- the rhythm ---- */
-
-void app_rhythm_add(struct app_rhythm *self, int64_t served_us) {
-    if (self->count++ == 0)
-        self->first_us = served_us;
-    else
-        self->longest_gap_us = time_max(self->longest_gap_us, served_us - self->last_us);
-    self->last_us = served_us;
-}
-
-int64_t app_rhythm_idle_us(const struct app_rhythm *self, int64_t given_us) {
-    /* It is less than two gaps of a slow application, so that one missed turn shows. */
-    return given_us > 0 ? given_us : self->longest_gap_us * 3 / 2 + IDLE_MARGIN_US;
-}
-
-static int64_t mean_gap_us(const struct app_rhythm *self) {
-    return self->count > 1 ? (self->last_us - self->first_us) / (int64_t)(self->count - 1) : 0;
-}
-
-/* ---- the fold ---- */
+/* A backlog is worked off quickly even by an application that stalls again afterwards, so a window
+ * in which it catches up is worth less. */
+enum { NEAR_POINTS = 4, CATCHING_UP_POINTS = 1, RECOVERED_POINTS = APP_WINDOWS * NEAR_POINTS };
 
 static int64_t limit_us(const struct trace_header *header) {
     if (header->programs.recover_us > 0)
         return header->programs.recover_us;
     if (system_setup(header)->given_patience_us > 0)
         return system_setup(header)->given_patience_us;
-    return time_max(header_patience_us(header), USUAL_LIMIT_US);
+    return time_max(header_patience_us(header), APP_LIMIT_US);
 }
 
 void app_begin(struct state *state, const struct trace_header *header) {
-    if (!system_setup(header)->has_app)
+    const struct system_setup *setup = system_setup(header);
+    if (!setup->has_app)
         return;
 
-    system_state(state)->app = (struct app){ .exists = true,
-                                             .limit_us = limit_us(header),
-                                             .given_idle_us = system_setup(header)->idle_us };
+    system_state(state)->app = (struct app){
+        .exists = true,
+        .has_jobs = setup->groups.has_job,
+        .processes = setup->app_count,
+        .limit_us = limit_us(header),
+        .max_downtime_us = header->max_downtime_us,
+        .baseline.idle_us = setup->idle_us,
+        .seen.awaited = NODE_NONE,
+        .jobs.timeout_us = setup->job_timeout_us > 0 ? setup->job_timeout_us : JOB_TIMEOUT_US,
+    };
     /* Otherwise `wait app settled` would end before the application's time is up. */
     state->patience_us = time_max(state->patience_us, limit_us(header));
 }
+
+/* ---- the cluster ---- */
 
 /* Returns the last time at which the cluster is known to have served. */
 static int64_t cluster_served_us(const struct state *state, int64_t now_us) {
@@ -65,15 +61,6 @@ static int64_t cluster_served_us(const struct state *state, int64_t now_us) {
     if (own->has_clients)
         return own->writes.last_us;
     return set_is_empty(state->availability.able) ? own->app.cluster_served_us : now_us;
-}
-
-static void follow_cluster(struct app *self, const struct state *state, int64_t now_us) {
-    const int64_t step_us = time_max(cluster_served_us(state, now_us) - self->cluster_served_us, 0);
-    if (self->is_down && step_us <= CLUSTER_GAP_US)
-        self->last.behind_us += step_us;
-
-    self->cluster_served_us += step_us;
-    self->have_led = set_or(self->have_led, state->availability.leaders);
 }
 
 /* Returns the longest outage of our clients since from_us, with any part that lies before.  It can
@@ -97,143 +84,349 @@ static int64_t cluster_down_us(const struct state *state, int64_t from_us, int64
     return outage.from_us + outage.length_us > from_us ? outage.length_us : 0;
 }
 
-/* Notes that it was not served until then.  An outage begins when its next turn was due. */
-static void extend_outage(struct app *self, int64_t until_us) {
-    struct app_outage *last = &self->last;
-    if (!self->is_down) {
-        const int64_t due_us = self->served_us + mean_gap_us(&self->rhythm);
-        *last = (struct app_outage){ time_min(due_us, until_us), .evidence.awaited = NODE_NONE };
+static bool has_fault(const struct state *state) {
+    const struct node_set impaired =
+        set_or(set_or(state_revivable(state), state_resumable(state)), state_stuck_disks(state));
+    return !set_is_empty(impaired) || state_needs_heal(state) || state->link_faults != 0;
+}
+
+/* During a fault that needs no failover, or that slows a link, it is enough to be served at all. */
+static bool may_be_degraded(const struct app *self, const struct state *state) {
+    return state->link_faults != 0 ||
+           (has_fault(state) && set_equal(self->leaders, self->leaders_before_fault));
+}
+
+static void restart_observation(struct app *self, int64_t from_us) {
+    self->window = (struct app_window){ 0 };
+    self->good_points = 0;
+    self->observed_us = from_us;
+    if (self->condition == APP_RECOVERED)
+        self->condition = APP_OBSERVED;
+}
+
+/* The state lacks the event as yet. */
+static void follow_cluster(struct app *self, const struct state *state, const struct event *event) {
+    const int64_t step_us =
+        time_max(cluster_served_us(state, event->t_us) - self->cluster_served_us, 0);
+    self->behind_us += step_us <= CLUSTER_GAP_US ? step_us : 0;
+    self->cluster_served_us += step_us;
+
+    const bool has_moved = !set_equal(self->leaders, state->availability.leaders);
+    self->leaders = state->availability.leaders;
+    self->have_led = set_or(self->have_led, self->leaders);
+
+    const bool is_command = event->kind == EVENT_COMMAND && command_disturbs(&event->command);
+    if (is_command && !has_fault(state))
+        self->leaders_before_fault = self->leaders;
+    if (is_command)
+        self->faulted_us = event->t_us;
+
+    /* A node that rejoins can do harm, too.  One that is cut off may change its role for ever. */
+    if (!is_command && !has_moved && (event->kind != EVENT_ROLE || has_fault(state)))
+        return;
+
+    restart_observation(self, event->t_us);
+    self->jobs.stage = APP_JOBS_DUE;
+    if (self->condition == APP_OBSERVED && !app_outage_fails(self, &self->last))
+        self->has_outage = false; /* further downtime has another cause */
+}
+
+/* ---- downtime ---- */
+
+static void add_downtime(struct app *self, int64_t from_us, int64_t until_us) {
+    const int64_t counted_us = app_last_span(self).until_us;
+    from_us = time_max(from_us, counted_us);
+    until_us = time_max(until_us, from_us);
+
+    if (!self->has_outage) {
+        self->last = (struct app_outage){ from_us, .evidence.awaited = NODE_NONE };
+        self->tally = (struct app_window){ .from_us = from_us };
+        self->behind_us = 0;
+        self->has_outage = true;
         self->outage_count++;
-        self->is_down = true;
+    }
+    if (from_us > counted_us || self->span_count == 0)
+        self->recent[++self->span_count % APP_SPANS_MAX].from_us = from_us;
+
+    self->recent[self->span_count % APP_SPANS_MAX].until_us = self->last.until_us = until_us;
+    self->last.length_us += until_us - from_us;
+    self->downtime_us = time_plus(self->downtime_us, until_us - from_us);
+
+    restart_observation(self, until_us);
+    if (self->jobs.stage != APP_JOBS_AWAITED)
+        self->jobs.stage = APP_JOBS_DUE;
+}
+
+/* Brings the rest of the outage up to date with its downtime. */
+static void update_outage(struct app *self, const struct state *state, enum app_symptom symptom) {
+    struct app_outage *last = &self->last;
+    last->symptom = symptom;
+    last->tally = self->tally;
+    last->tally.until_us = last->until_us;
+    last->behind_us = self->behind_us;
+    last->is_overdue |=
+        last->behind_us >= self->limit_us && app_cluster_serves(self, state->now_us);
+    last->cluster_down_us = cluster_down_us(state, last->from_us, state->now_us);
+
+    /* Just before an outage ends, its cause is gone already. */
+    if (self->seen.awaited != NODE_NONE || self->seen.error[0] != '\0')
+        last->evidence = self->seen;
+
+    const bool is_worse = last->is_overdue || last->length_us >= self->worst.length_us;
+    if (last->from_us == self->worst.from_us || (is_worse && !self->worst.is_overdue))
+        self->worst = *last;
+}
+
+/* Notes that it was not served until then.  A gap counts from when the next success was due. */
+static void extend_gap(struct app *self, const struct state *state, int64_t until_us) {
+    const int64_t due_us = self->served_us + app_baseline_mean_gap_us(&self->baseline);
+    const int64_t gap_us = until_us - self->served_us;
+    struct app_outage *last = &self->last;
+
+    add_downtime(self, time_min(due_us, until_us), until_us);
+    last->gaps += self->condition != APP_STOPPED;
+    self->condition = APP_STOPPED;
+
+    if (last->gaps > 1 || last->symptom != APP_SYMPTOM_STOPPED)
+        last->gap_us = time_max(last->gap_us, gap_us);
+    update_outage(self, state,
+                  gap_us > last->length_us * 3 / 4 ? APP_SYMPTOM_STOPPED : APP_SYMPTOM_GAPS);
+}
+
+/* ---- windows ---- */
+
+/* Returns a source that worked in the baseline and has not since its time, or APP_SOURCES. */
+static uint8_t find_silent_source(const struct app *self, bool is_overdue) {
+    for (uint8_t source = 0; source < APP_SOURCES; source++) {
+        const int64_t since_us =
+            is_overdue ? self->served_us - app_baseline_max_silence_us(&self->baseline, source)
+                       : self->observed_us;
+        if (self->baseline.source[source].count > 0 && self->worked_us[source] < since_us)
+            return source;
     }
 
-    const int64_t more_us = time_max(until_us - last->from_us - last->length_us, 0);
-    last->length_us += more_us;
-    self->downtime_us = time_plus(self->downtime_us, more_us);
-    self->recent[self->outage_count % APP_OUTAGES_MAX] =
-        (struct app_span){ last->from_us, until_us };
+    return APP_SOURCES;
 }
 
-/* Returns when the event has happened.  That is never before what is counted already. */
-static int64_t happened_us(const struct app *self, const struct event *event) {
-    const int64_t counted_us = time_max(self->served_us, self->last.from_us + self->last.length_us);
-    return time_max(time_min(system_event(event)->printed_us, event->t_us), counted_us);
+static void set_recovered(struct app *self) {
+    self->condition = APP_RECOVERED;
+    self->has_outage = false;
+    self->bad_count = 0;
+    self->bad = (struct app_window){ 0 };
 }
 
-static void keep_worst(struct app *self) {
-    const bool is_worse = self->last.is_overdue || self->last.length_us >= self->worst.length_us;
-    if (is_worse && !self->worst.is_overdue)
-        self->worst = self->last;
+static void on_good_window(struct app *self, int points) {
+    self->bad_count = 0;
+    self->bad = (struct app_window){ 0 };
+    if (self->good_points < RECOVERED_POINTS)
+        self->good_points += points;
+
+    if (self->good_points >= RECOVERED_POINTS && find_silent_source(self, false) == APP_SOURCES)
+        set_recovered(self);
+    else if (self->condition == APP_DEGRADED)
+        self->condition = APP_OBSERVED;
+}
+
+static void on_bad_window(struct app *self, const struct state *state, enum app_symptom symptom,
+                          uint8_t silent_source) {
+    app_window_join(&self->bad, &self->window);
+    self->good_points = 0;
+    if (++self->bad_count < APP_WINDOWS)
+        return;
+
+    if (self->faulted_us == 0 && symptom == APP_SYMPTOM_SLOW) {
+        self->condition = APP_UNSTEADY;
+        return;
+    }
+
+    const struct app_window bad = self->bad;
+    const bool is_new = !self->has_outage;
+    add_downtime(self, bad.from_us, bad.until_us);
+    if (is_new && app_cluster_serves(self, state->now_us))
+        self->behind_us = self->last.length_us;
+    if (self->bad_count == APP_WINDOWS)
+        self->tally = bad;
+
+    self->bad = (struct app_window){ 0 };
+    self->condition = APP_DEGRADED;
+    self->last.silent_source = silent_source;
+    update_outage(self, state, symptom);
+}
+
+static void close_window(struct app *self, const struct state *state) {
+    const enum app_comparison comparison = app_baseline_compare(&self->baseline, &self->window);
+    const uint8_t silent = find_silent_source(self, true);
+
+    if (silent != APP_SOURCES)
+        on_bad_window(self, state, APP_SYMPTOM_SILENT, silent);
+    else if (comparison == APP_TOO_MANY_ERRORS)
+        on_bad_window(self, state, APP_SYMPTOM_ERRORS, silent);
+    else if (comparison == APP_TOO_SLOW)
+        on_bad_window(self, state, APP_SYMPTOM_SLOW, silent);
+    else
+        on_good_window(self, comparison == APP_CATCHING_UP ? CATCHING_UP_POINTS : NEAR_POINTS);
+}
+
+/* ---- events ---- */
+
+static bool is_gap(const struct app *self, int64_t until_us) {
+    return until_us - self->served_us > app_baseline_max_gap_us(&self->baseline);
 }
 
 static void on_served(struct app *self, const struct state *state, int64_t served_us) {
-    const int64_t idle_us = app_rhythm_idle_us(&self->rhythm, self->given_idle_us);
-    if (!state_is_ready(state)) {
-        app_rhythm_add(&self->rhythm, served_us);
-    } else if (self->is_down || served_us - self->served_us > idle_us) {
-        extend_outage(self, served_us);
-        self->last.cluster_down_us = cluster_down_us(state, self->served_us, served_us);
-        keep_worst(self);
+    if (is_gap(self, served_us))
+        extend_gap(self, state, served_us);
+    self->served_us = served_us;
+
+    if (self->condition == APP_STOPPED) {
+        self->condition = self->bad_count >= APP_WINDOWS ? APP_DEGRADED : APP_OBSERVED;
+        if (self->last.gaps == 1 && self->condition == APP_OBSERVED)
+            self->tally = (struct app_window){ .from_us = served_us };
     }
 
-    self->is_down = false;
-    self->served_us = served_us;
+    self->window.until_us = served_us;
+    if (may_be_degraded(self, state)) {
+        if (served_us > time_plus(self->faulted_us, UNDER_WAY_US))
+            set_recovered(self);
+    } else if (self->window.from_us > 0) {
+        if (served_us - self->window.from_us < app_baseline_window_us(&self->baseline))
+            return;
+        close_window(self, state);
+    }
+
+    self->window = (struct app_window){ .from_us = served_us };
 }
 
-static struct app_evidence evidence_of(const struct state *state, const struct event *event) {
+static void on_status(struct app *self, const struct state *state, const struct event *event) {
     const uint8_t awaited = system_event(event)->server;
-    const uint8_t leader = state->availability.failovers.leader;
-    struct app_evidence evidence = {
+    self->seen = (struct app_evidence){
         .awaited = awaited,
-        .awaits_old_leader = set_has(system_state(state)->app.have_led, awaited) &&
-                             awaited != leader && !state->has_many_leaders,
+        .awaits_old_leader = set_has(self->have_led, awaited) && !state->has_many_leaders &&
+                             awaited != state->availability.failovers.leader,
         .is_of_request = system_event(event)->is_of_request,
     };
-
-    text_copy(evidence.error, sizeof evidence.error, event->own_text);
-    return evidence;
+    text_copy(self->seen.error, sizeof self->seen.error, app_status(event)->error);
 }
 
-static void on_unserved(struct app *self, const struct state *state, const struct event *event) {
-    struct app_outage *last = &self->last;
-    extend_outage(self, happened_us(self, event));
-    if (last->is_overdue)
-        return;
-
-    last->is_overdue = last->behind_us >= self->limit_us && app_cluster_serves(self, event->t_us);
-    last->cluster_down_us = cluster_down_us(state, self->served_us, event->t_us);
-
-    /* Just before an outage ends, its cause is gone already. */
-    const struct app_evidence seen = evidence_of(state, event);
-    if (last->is_overdue || seen.awaited != NODE_NONE || seen.error[0] != '\0')
-        last->evidence = seen;
-    keep_worst(self);
+static void on_ready(struct app *self) {
+    self->condition = app_baseline_is_complete(&self->baseline) ? APP_RECOVERED : APP_NO_BASELINE;
 }
 
 void app_fold(struct state *state, const struct event *event) {
     struct app *self = &system_state(state)->app;
     const enum system_event_kind kind = system_event_kind(event);
+    const struct system_event *own = system_event(event);
     if (!self->exists)
         return;
 
-    follow_cluster(self, state, event->t_us);
-    if (kind == SYSTEM_EVENT_APP_SERVED) {
-        on_served(self, state, happened_us(self, event));
-    } else if (kind == SYSTEM_EVENT_APP_UNSERVED && state_is_ready(state)) {
-        on_unserved(self, state, event);
+    follow_cluster(self, state, event);
+    app_window_count(&self->window, event);
+    app_window_count(&self->tally, event);
+    if (self->condition == APP_STARTING)
+        app_baseline_event(&self->baseline, event);
+
+    /* That is never before what is counted already. */
+    const int64_t t_us = time_max(time_min(own->printed_us, event->t_us),
+                                  time_max(self->served_us, self->last.until_us));
+    if (kind == SYSTEM_EVENT_APP_SERVED || kind == SYSTEM_EVENT_APP_JOB)
+        self->worked_us[own->app_source] = t_us;
+
+    if (event->kind == EVENT_READY && self->condition == APP_STARTING) {
+        on_ready(self);
+    } else if (kind == SYSTEM_EVENT_APP_SERVED && app_is_checked(self)) {
+        on_served(self, state, t_us);
+    } else if (kind == SYSTEM_EVENT_APP_SERVED) {
+        self->served_us = t_us;
+    } else if (kind == SYSTEM_EVENT_APP_STATUS) {
+        on_status(self, state, event);
+        if (app_is_checked(self) && is_gap(self, t_us))
+            extend_gap(self, state, t_us);
     } else if (kind == SYSTEM_EVENT_APP_EXIT) {
         self->exits++;
-        self->exit_status = system_event(event)->exit_status;
-        text_copy(self->last_words, sizeof self->last_words, event->own_text);
+        self->exit_status = own->exit_status;
+        self->exit_source = own->app_source;
+        text_copy(self->exit_line, sizeof self->exit_line, event->own_text);
     }
+
+    app_jobs_event(&self->jobs, event, self->condition == APP_RECOVERED);
 }
 
 /* ---- questions ---- */
 
 struct app_summary app_measure(const struct state *state) {
-    const struct app *self = &system_state(state)->app;
-    if (!self->exists || !state_is_ready(state))
+    const struct system_state *own = system_state(state);
+    const struct app *self = &own->app;
+    if (!app_is_checked(self))
         return (struct app_summary){ .is_measured = false };
 
     int64_t waited_us = 0;
-    for (const struct app_span *span = self->recent; span < self->recent + APP_OUTAGES_MAX; span++)
+    for (const struct app_span *span = self->recent; span < self->recent + APP_SPANS_MAX; span++)
         waited_us =
             time_plus(waited_us, busy_waited_us(&state->busy, span->from_us, span->until_us));
 
+    const struct app_outage *worst = &self->worst;
+    const struct app_window before = app_baseline_total(&self->baseline);
+    const bool knows_lost =
+        self->jobs.begun > 0 && (self->jobs.stage == APP_JOBS_CHECKED || self->jobs.lost > 0);
     return (struct app_summary){
         .is_measured = true,
-        .goes_on = self->is_down,
+        .goes_on = self->has_outage,
         .is_busy = self->downtime_us > 0 && busy_changes_time(waited_us, self->downtime_us),
         .downtime_us = self->downtime_us,
-        .worst_us = self->worst.length_us,
-        .cluster_down_us = self->worst.cluster_down_us,
-        .missed_limit_us = self->worst.is_overdue ? self->limit_us : 0,
+
+        .has_jobs = self->has_jobs,
+        .lost_jobs = knows_lost ? self->jobs.lost : SUMMARY_UNMEASURED,
+        .duplicate_jobs = own->jobs.repeated,
+
+        .worst_us = worst->length_us,
+        .missed_limit_us = worst->is_overdue ? self->limit_us : 0,
+        .symptom = worst->symptom,
+        .silent_source = worst->silent_source,
+        .before = { app_window_throughput(&before), app_window_error_rate(&before),
+                    self->baseline.all.longest_gap_us },
+        .after = { app_window_throughput(&worst->tally), app_window_error_rate(&worst->tally),
+                   worst->gap_us },
     };
 }
 
-bool app_is_served_since(const struct app *self, int64_t t_us) {
-    return !self->is_down && self->served_us > time_plus(t_us, UNDER_WAY_US);
+bool app_outage_fails(const struct app *self, const struct app_outage *outage) {
+    return outage->is_overdue ||
+           (self->max_downtime_us > 0 && outage->length_us > self->max_downtime_us);
 }
 
-bool app_is_overdue(const struct app *self) {
-    return self->is_down && self->worst.is_overdue;
+bool app_has_failed(const struct app *self) {
+    return app_is_down(self) && app_outage_fails(self, &self->worst) &&
+           (self->last.is_overdue ||
+            self->behind_us > CLUSTER_GAP_US + self->baseline.all.longest_gap_us);
+}
+
+int64_t app_deadline_us(const struct app *self, int64_t from_us) {
+    if (!app_is_checked(self) || self->condition == APP_RECOVERED || app_has_failed(self))
+        return TIME_PAST;
+
+    /* Only windows that are now above and now below the tolerance get this far. */
+    const int64_t evidence_us = RECOVERED_POINTS * app_baseline_window_us(&self->baseline);
+    return time_plus(time_plus(from_us, self->limit_us), time_max(evidence_us, APP_LIMIT_US));
 }
 
 bool app_cluster_serves(const struct app *self, int64_t now_us) {
     return now_us - self->cluster_served_us <= CLUSTER_GAP_US;
 }
 
-bool app_has_settled(const struct app *self, int64_t since_us, int64_t now_us) {
+bool app_has_settled(const struct app *self, int64_t from_us, int64_t now_us) {
     /* Once the cluster is back, a stall of a few seconds must not end the application's trial. */
-    const bool is_left_behind = self->is_down && self->last.behind_us > CLUSTER_GAP_US;
+    const bool is_left_behind = self->has_outage && self->behind_us > CLUSTER_GAP_US;
     const int64_t stall_us = CLUSTER_GAP_US + (is_left_behind ? self->limit_us / 10 : 0);
 
-    return app_is_served_since(self, since_us) || app_is_overdue(self) ||
-           now_us - self->cluster_served_us > stall_us;
+    return now_us >= app_deadline_us(self, from_us) || now_us - self->cluster_served_us > stall_us;
+}
+
+struct app_span app_last_span(const struct app *self) {
+    return self->recent[self->span_count % APP_SPANS_MAX];
 }
 
 bool app_was_down(const struct app *self, int64_t from_us, int64_t until_us) {
-    for (int i = 0; i < APP_OUTAGES_MAX; i++) {
+    for (int i = 0; i < APP_SPANS_MAX; i++) {
         if (self->recent[i].from_us < until_us && self->recent[i].until_us > from_us)
             return true;
     }
@@ -241,24 +434,49 @@ bool app_was_down(const struct app *self, int64_t from_us, int64_t until_us) {
     return false;
 }
 
-/* ---- words ---- */
+/* ---- formatting ---- */
+
+struct short_text app_source_name(uint8_t processes, uint8_t source) {
+    static const char *const ordinals[APP_PROCESSES_MAX] = {
+        "first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth"
+    };
+    if (source >= APP_REQUESTS)
+        return short_format("--request");
+    return processes == 1 ? short_format("your application")
+                          : short_format("the %s --app", ordinals[source]);
+}
+
+static void describe_status(const struct event *event, struct text *out) {
+    const struct system_event *own = system_event(event);
+    const char *error = app_status(event)->error;
+    text_add(out, "your application is watched");
+    if (own->server != NODE_NONE)
+        text_addf(out, "; it waits on %s", node_name(own->server));
+    if (error[0] != '\0')
+        text_addf(out, "; %s: %s",
+                  own->is_of_request ? "the request keeps failing" : "it keeps printing", error);
+}
 
 void app_describe_event(const struct event *event, struct text *out) {
+    const enum system_event_kind kind = system_event_kind(event);
     const struct system_event *own = system_event(event);
-    const char *before_line = "its last words";
-
-    if (system_event_kind(event) == SYSTEM_EVENT_APP_SERVED) {
-        text_add(out, "your application is served");
-    } else if (system_event_kind(event) == SYSTEM_EVENT_APP_EXIT) {
-        text_addf(out, "your application has exited with status %u, and is started again",
-                  (unsigned)own->exit_status);
-    } else {
-        text_add(out, "your application is not served");
-        if (own->server != NODE_NONE)
-            text_addf(out, "; it waits on %s", node_name(own->server));
-        before_line = own->is_of_request ? "the request keeps failing" : "it keeps printing";
+    if (kind == SYSTEM_EVENT_APP_STATUS) {
+        describe_status(event, out);
+        return;
     }
 
-    if (event->own_text[0] != '\0')
-        text_addf(out, "; %s: %s", before_line, event->own_text);
+    text_add(out, own->app_source == 0 ? "your application"
+                                       : app_source_name(APP_PROCESSES_MAX, own->app_source).data);
+    if (kind == SYSTEM_EVENT_APP_JOB)
+        text_addf(out, " %s the job `%s`%s", own->work_kind == WORK_BEGINS ? "begins" : "ends",
+                  work_line(event)->job,
+                  own->job_past > (own->work_kind == WORK_BEGINS ? JOB_NEW : JOB_BEGUN) ? " again"
+                                                                                        : "");
+    else if (kind == SYSTEM_EVENT_APP_EXIT)
+        text_addf(out, " has exited with status %u, and is started again%s%s",
+                  (unsigned)own->exit_status, event->own_text[0] != '\0' ? ": " : "",
+                  event->own_text);
+    else
+        text_addf(out, " %s %s time%s", kind == SYSTEM_EVENT_APP_SERVED ? "succeeded" : "failed",
+                  short_count(own->app_count).data, plural(own->app_count));
 }

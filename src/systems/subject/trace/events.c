@@ -10,6 +10,7 @@
 #include "core/trace/fields.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/app.h"
+#include "systems/subject/trace/app_baseline.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/impact.h"
@@ -73,13 +74,17 @@ union event_layout {
     };
     struct {
         char before_text[offsetof(struct event, own_text)];
-        struct work_line line;
+        union {
+            struct work_line line;
+            struct app_status status;
+        };
     };
 };
 
 #define RECORD union event_layout
 #define NODE FIELD("node", NODE, event.node, ALWAYS)
 #define CLIENT FIELD("node", NODE_OR_NULL, event.node, ALWAYS) /* null: the outside client */
+#define APP_SOURCE RANGE("source", ours.app_source, 0, APP_REQUESTS, SET)
 #define WRITES                                                                                     \
     CLIENT, FIELD("by_leader", BOOL, ours.by_leader, ALWAYS),                                      \
         NUMBER("count", ours.write_count, ALWAYS),                                                 \
@@ -310,25 +315,51 @@ const struct event_info system_events[] = {
     [SYSTEM_EVENT_APP_SERVED] = {
         .name = "app_served",
         .traits = IS_ROUTINE,
-        .help = "the application printed a line of --works, or a --request succeeded",
-        .fields = FIELDS(POSITIVE_TIME("served_us", ours.printed_us, ALWAYS)),
+        .help = "a process of the application (0 to 7) printed lines of --works or --ends, or a "
+                "--request (8) succeeded",
+        .fields = FIELDS(APP_SOURCE,
+                         NUMBER("count", ours.app_count, ALWAYS),
+                         POSITIVE_TIME("served_us", ours.printed_us, ALWAYS)),
         .describe = app_describe_event,
     },
-    [SYSTEM_EVENT_APP_UNSERVED] = {
-        .name = "app_unserved",
+    [SYSTEM_EVENT_APP_ERROR] = {
+        .name = "app_error",
         .traits = IS_ROUTINE,
-        .help = "the application is still not served, and what is seen of it",
+        .help = "a process of the application printed recurring errors, or a --request failed",
+        .fields = FIELDS(APP_SOURCE,
+                         NUMBER("count", ours.app_count, ALWAYS),
+                         POSITIVE_TIME("failed_us", ours.printed_us, ALWAYS)),
+        .describe = app_describe_event,
+    },
+    [SYSTEM_EVENT_APP_STATUS] = {
+        .name = "app_status",
+        .traits = IS_ROUTINE,
+        .help = "what is seen of the application, twice a second",
         .fields = FIELDS(POSITIVE_TIME("until_us", ours.printed_us, ALWAYS),
                          FIELD("waits_on", NODE_OR_NULL, ours.server, ALWAYS),
-                         FIELD("line", TEXT, event.own_text, SET),
-                         FIELD("of_request", BOOL, ours.is_of_request, SET)),
+                         FIELD("line", TEXT, status.error, SET),
+                         FIELD("of_request", BOOL, ours.is_of_request, SET),
+                         FIELD("oldest_job", TEXT, status.oldest_job, SET)),
+        .describe = app_describe_event,
+    },
+    [SYSTEM_EVENT_APP_JOB] = {
+        .name = "app_job",
+        .traits = IS_ROUTINE,
+        .help = "a process of the application began or ended a job",
+        .fields = FIELDS(APP_SOURCE,
+                         WORD("matches", ours.work_kind, work_kinds, , ALWAYS),
+                         POSITIVE_TIME("printed_us", ours.printed_us, ALWAYS),
+                         FIELD("job", TEXT, line.job, ALWAYS),
+                         WORD("job_was", ours.job_past, job_pasts, , SET),
+                         NUMBER("number", ours.job_number, SET)),
         .describe = app_describe_event,
     },
     [SYSTEM_EVENT_APP_EXIT] = {
         .name = "app_exit",
         .traits = OF_RING,
-        .help = "the application ended by itself, and is started again",
-        .fields = FIELDS(RANGE("status", ours.exit_status, 0, UINT8_MAX, ALWAYS),
+        .help = "a process of the application ended by itself, and is started again",
+        .fields = FIELDS(APP_SOURCE,
+                         RANGE("status", ours.exit_status, 0, UINT8_MAX, ALWAYS),
                          POSITIVE_TIME("exited_us", ours.printed_us, ALWAYS),
                          FIELD("line", TEXT, event.own_text, SET)),
         .describe = app_describe_event,

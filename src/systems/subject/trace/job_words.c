@@ -17,9 +17,10 @@ enum {
 void job_repeat_describe(const struct job_repeat *self, struct text *out) {
     text_addf(out, "the job `%s`", self->job.name);
     work_add_lock(self->job.lock, out);
-    text_addf(out, " was finished %s, by %s",
-              self->times == 2 ? "twice" : text_temp("%" PRIu32 " times", self->times),
-              short_names(self->nodes).data);
+    text_addf(out, " was finished %s",
+              self->times == 2 ? "twice" : text_temp("%" PRIu32 " times", self->times));
+    if (!set_is_empty(self->nodes))
+        text_addf(out, ", by %s", short_names(self->nodes).data);
 }
 
 struct job_id job_skip_first(const struct job_skip *self) {

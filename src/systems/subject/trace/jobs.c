@@ -62,8 +62,17 @@ static bool is_about(const struct event *event, const struct job_id *job) {
 /* ---- repeated jobs ---- */
 
 static bool names_job(const struct event *event) {
-    return system_event_kind(event) == SYSTEM_EVENT_WORK && work_line(event)->job[0] != '\0' &&
-           event->node < NODES_MAX;
+    const enum system_event_kind kind = system_event_kind(event);
+    return (kind == SYSTEM_EVENT_APP_JOB ||
+            (kind == SYSTEM_EVENT_WORK && event->node < NODES_MAX)) &&
+           work_line(event)->job[0] != '\0';
+}
+
+/* Returns the copies that have finished its job, or none for an application. */
+static struct node_set finishers(const struct event *event) {
+    return system_event_kind(event) == SYSTEM_EVENT_WORK
+               ? set_with(system_event(event)->finished_by, event->node)
+               : SET_EMPTY;
 }
 
 bool job_is_repeated(const struct event *event, struct job_repeat *out) {
@@ -71,8 +80,8 @@ bool job_is_repeated(const struct event *event, struct job_repeat *out) {
     if (!names_job(event) || own->work_kind == WORK_BEGINS || own->job_past != JOB_FINISHED)
         return false;
 
-    *out = (struct job_repeat){ id_of(work_line(event)->job, event->own_name),
-                                set_with(own->finished_by, event->node), 2 };
+    *out =
+        (struct job_repeat){ id_of(work_line(event)->job, event->own_name), finishers(event), 2 };
     return true;
 }
 
@@ -81,7 +90,7 @@ static void on_finish(struct jobs *self, const struct event *event) {
     self->finished += system_event(event)->job_past < JOB_FINISHED;
     for (int i = 0; i < self->repeated && i < JOB_REPEATS_MAX; i++) {
         if (is_about(event, &self->repeat[i].job)) {
-            self->repeat[i].nodes = set_with(self->repeat[i].nodes, event->node);
+            self->repeat[i].nodes = set_or(self->repeat[i].nodes, finishers(event));
             self->repeat[i].times++;
         }
     }

@@ -62,7 +62,8 @@ bool header_has_many_primaries(const struct trace_header *header) {
 }
 
 bool header_is_scheduled(const struct trace_header *header) {
-    return system_setup(header)->groups.has_job || system_setup(header)->every_us > 0;
+    const struct system_setup *setup = system_setup(header);
+    return !setup->has_app && (setup->groups.has_job || setup->every_us > 0);
 }
 
 void timers_of_system(int64_t failover_us, struct timers *out) {

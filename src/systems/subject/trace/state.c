@@ -202,6 +202,8 @@ static void fold_system(struct state *state, const struct event *event) {
         stale_event(&own->stale, event);
     if (own->has_work)
         fold_work(state, event);
+    else if (own->app.has_jobs)
+        jobs_event(&own->jobs, state, event);
 
     if (event->kind == EVENT_COMMAND)
         on_command(state, &event->command);

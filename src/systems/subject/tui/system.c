@@ -35,9 +35,10 @@ static enum style add_headline(const struct view *view, int64_t now_us, struct t
         text_addf(out, "WRITE OUTAGE\nfor %s\n", figure_outage(stopped_us).data);
 
     const struct app *app = &system_state(view->state)->app;
-    if (stopped_us == 0 && app->is_down && app->last.behind_us > WRITES_LAG_US &&
+    if (stopped_us == 0 && app_is_down(app) && app->behind_us > WRITES_LAG_US &&
         !state_availability(view->state, now_us).are_rivals)
-        text_addf(out, "APP OUTAGE\nfor %s\n", figure_outage(app->last.length_us).data);
+        text_addf(out, "APP %s\nfor %s\n", app->condition == APP_STOPPED ? "OUTAGE" : "DEGRADED",
+                  figure_outage(app->last.length_us).data);
     return STYLE_BAD;
 }
 
@@ -65,8 +66,8 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
     if (system_setup(&view->header)->has_slow_timeouts)
         strip_add(strip, is_waiting && view->violations == 0 ? 15 : 12, STYLE_DIM,
                   "--timeouts short is faster");
-    if (own->app.is_down)
-        add_app_status(&own->app.last.evidence, strip);
+    if (own->app.has_outage)
+        add_app_status(&own->app.seen, strip);
     if (!own->has_clients)
         return;
 
@@ -96,7 +97,7 @@ enum { CELL_KEPT, CELL_LOST, CELL_NONE, CELL_UNKNOWN, CELL_UNSERVED };
 static int mark_app(const struct app *app, int64_t from_us, int64_t to_us) {
     if (app_was_down(app, from_us, to_us))
         return CELL_UNSERVED;
-    if (app->rhythm.count == 0 || to_us <= app->rhythm.first_us)
+    if (app->served_us == 0 || to_us <= app->baseline.all.first_us)
         return CELL_NONE;
     return from_us <= app->served_us ? CELL_KEPT : CELL_UNKNOWN;
 }
@@ -105,11 +106,13 @@ static void describe_app_bar(const struct app *app, struct bars *out) {
     struct bar_count *count = &out->count[BAR_EXTRA];
     struct text words = text_in(count->text, sizeof count->text);
     out->extra_name = APP_NAME;
-    out->marks[CELL_UNSERVED] = (struct bar_mark){ "░", NULL, STYLE_BAD, "app not served" };
-    count->style = app->is_down ? STYLE_BAD : STYLE_PLAIN;
+    out->marks[CELL_UNSERVED] = (struct bar_mark){ "░", NULL, STYLE_BAD, "app down or degraded" };
+    count->style = app_is_down(app) ? STYLE_BAD : STYLE_PLAIN;
 
-    if (app->rhythm.count == 0)
+    if (app->served_us == 0)
         text_add(&words, "not served yet");
+    else if (!app_is_checked(app))
+        text_add(&words, app->condition == APP_STARTING ? "measuring baseline" : "no baseline");
     else
         text_addf(&words, SUMMARY_APP_NAME " %s", summary_time(app->downtime_us).data);
     if (app->exits > 0)

@@ -1,0 +1,203 @@
+/* Windows are long enough to even out bursts and chance.  What variation is left shows between the
+ * windows of the baseline, so the worst of them is the reference. */
+#include "systems/subject/trace/app_baseline.h"
+
+#include <string.h>
+
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "systems/subject/trace/events.h"
+
+#define GAP_MARGIN_US (400 * US_PER_MS)
+#define MIN_WINDOW_US (1500 * US_PER_MS)
+#define SAMPLING_US (15 * US_PER_S) /* the longest that a window waits for WINDOW_SAMPLES */
+#define WARM_UP_US (30 * US_PER_S)  /* after this, a change of throughput is taken for chance */
+#define MIN_SHARE (APP_MIN_PERCENT / 100.0)
+enum {
+    SOURCE_SAMPLES = 3,
+    WINDOW_SAMPLES = 100, /* of random arrivals, whose count then varies by a tenth */
+    RANDOM_SAMPLES = 36,  /* with fewer of them, even a quarter of the throughput can be chance */
+    RANDOM_GAPS = 14,     /* one gap in a million of theirs is longer than so many mean ones */
+    STANDARD_ERRORS = 2,  /* by so many, the baseline may have been above their true rate */
+};
+
+/* ---- windows ---- */
+
+void app_window_count(struct app_window *self, const struct event *event) {
+    const enum system_event_kind kind = system_event_kind(event);
+    const struct system_event *own = system_event(event);
+    if (kind != SYSTEM_EVENT_APP_SERVED && kind != SYSTEM_EVENT_APP_ERROR)
+        return;
+
+    if (own->app_source == APP_REQUESTS)
+        self->requests += own->app_count;
+    if (kind == SYSTEM_EVENT_APP_SERVED)
+        self->successes += own->app_count;
+    else if (own->app_source == APP_REQUESTS)
+        self->failed_requests += own->app_count;
+}
+
+void app_window_join(struct app_window *self, const struct app_window *later) {
+    if (self->until_us == 0)
+        self->from_us = later->from_us;
+    self->until_us = later->until_us;
+    self->successes += later->successes;
+    self->requests += later->requests;
+    self->failed_requests += later->failed_requests;
+}
+
+double app_window_throughput(const struct app_window *self) {
+    const int64_t length_us = self->until_us - self->from_us;
+    return length_us > 0 ? (double)self->successes * US_PER_S / (double)length_us : 0;
+}
+
+double app_window_error_rate(const struct app_window *self) {
+    return self->requests > 0 ? (double)self->failed_requests / (double)self->requests : 0;
+}
+
+/* ---- measuring ---- */
+
+static void add_sample(struct app_samples *self, int64_t t_us) {
+    const int64_t gap_us = self->count > 0 ? time_max(t_us - self->last_us, 0) : 0;
+    if (self->count++ == 0)
+        self->first_us = self->last_us = t_us;
+
+    self->last_us += gap_us;
+    self->longest_gap_us = time_max(self->longest_gap_us, gap_us);
+    self->squared_gaps_us2 += (double)gap_us * (double)gap_us;
+}
+
+static void add_success(struct app_baseline *self, int64_t t_us) {
+    add_sample(&self->all, t_us);
+    self->open.until_us = self->all.last_us;
+
+    if (self->all.count > 1) {
+        if (self->open.until_us - self->open.from_us < app_baseline_window_us(self))
+            return;
+
+        memmove(self->window, self->window + 1, sizeof self->window - sizeof *self->window);
+        self->window[APP_WINDOWS - 1] = self->open;
+        self->window_count++;
+    }
+
+    self->open = (struct app_window){ .from_us = self->all.last_us };
+}
+
+void app_baseline_event(struct app_baseline *self, const struct event *event) {
+    const enum system_event_kind kind = system_event_kind(event);
+    const struct system_event *own = system_event(event);
+    app_window_count(&self->open, event);
+    if (kind != SYSTEM_EVENT_APP_SERVED && kind != SYSTEM_EVENT_APP_JOB)
+        return;
+
+    /* What was measured without this source is not the whole application. */
+    const int64_t t_us = time_min(own->printed_us, event->t_us);
+    if (self->source[own->app_source].count == 0) {
+        self->all = (struct app_samples){ 0 };
+        self->window_count = 0;
+    }
+
+    if (kind == SYSTEM_EVENT_APP_SERVED || own->work_kind == WORK_BEGINS)
+        add_sample(&self->source[own->app_source], t_us);
+    if (kind == SYSTEM_EVENT_APP_SERVED)
+        add_success(self, t_us);
+}
+
+uint8_t app_baseline_sparse_source(const struct app_baseline *self) {
+    uint8_t source = 0;
+    while (source < APP_SOURCES &&
+           (self->source[source].count == 0 || self->source[source].count >= SOURCE_SAMPLES))
+        source++;
+    return source;
+}
+
+struct app_window app_baseline_total(const struct app_baseline *self) {
+    struct app_window total = { 0 };
+    for (int i = 0; i < APP_WINDOWS; i++)
+        app_window_join(&total, &self->window[i]);
+    return total;
+}
+
+/* Returns the variance of the gaps over their squared mean: 0 if they are all equal, and 1 for
+ * random arrivals.  Bursts have more, but the length of the windows allows for those. */
+static double randomness(const struct app_baseline *self) {
+    const double mean_us = (double)app_baseline_mean_gap_us(self);
+    if (mean_us == 0)
+        return 0;
+
+    const double ratio =
+        self->all.squared_gaps_us2 / (double)(self->all.count - 1) / (mean_us * mean_us) - 1;
+    return ratio < 0 ? 0 : ratio > 1 ? 1 : ratio;
+}
+
+static bool is_warming_up(const struct app_baseline *self) {
+    const double first = app_window_throughput(&self->window[0]);
+    const double last = app_window_throughput(&self->window[APP_WINDOWS - 1]);
+    return (first < last * MIN_SHARE || last < first * MIN_SHARE) &&
+           self->all.last_us - self->all.first_us < WARM_UP_US;
+}
+
+bool app_baseline_is_complete(const struct app_baseline *self) {
+    /* The earlier windows may have ended before the longest gap was known. */
+    const struct app_window total = app_baseline_total(self);
+    return self->window_count >= APP_WINDOWS && !is_warming_up(self) &&
+           total.until_us - total.from_us >= (APP_WINDOWS - 1) * app_baseline_window_us(self) &&
+           (double)total.successes >= RANDOM_SAMPLES * randomness(self) &&
+           app_baseline_sparse_source(self) == APP_SOURCES;
+}
+
+/* ---- limits ---- */
+
+int64_t app_baseline_mean_gap_us(const struct app_baseline *self) {
+    const struct app_samples *all = &self->all;
+    return all->count > 1 ? (all->last_us - all->first_us) / (int64_t)(all->count - 1) : 0;
+}
+
+/* Returns the time of so many mean gaps for random arrivals, and less the more regular they are. */
+static int64_t chance_us(const struct app_baseline *self, int gaps) {
+    return (int64_t)(gaps * randomness(self) * (double)app_baseline_mean_gap_us(self));
+}
+
+int64_t app_baseline_max_gap_us(const struct app_baseline *self) {
+    if (self->idle_us > 0)
+        return self->idle_us;
+
+    /* For regular output that is less than two gaps, so that one missed turn shows. */
+    const int64_t seen_us = 2 * self->all.longest_gap_us - app_baseline_mean_gap_us(self) / 2;
+    return time_max(seen_us, chance_us(self, RANDOM_GAPS)) + GAP_MARGIN_US;
+}
+
+int64_t app_baseline_max_silence_us(const struct app_baseline *self, uint8_t source) {
+    return 2 * self->source[source].longest_gap_us + app_baseline_window_us(self);
+}
+
+int64_t app_baseline_window_us(const struct app_baseline *self) {
+    const int64_t gap_us = self->all.longest_gap_us;
+    const int64_t sampling_us = time_min(chance_us(self, WINDOW_SAMPLES), SAMPLING_US);
+    return time_max(time_max(MIN_WINDOW_US, self->idle_us),
+                    time_max(2 * gap_us + gap_us / 2, sampling_us));
+}
+
+enum app_comparison app_baseline_compare(const struct app_baseline *self,
+                                         const struct app_window *window) {
+    const double throughput = app_window_throughput(window);
+    bool is_slower = true, is_faster = true, fails_more = true;
+
+    for (const struct app_window *usual = self->window; usual < self->window + APP_WINDOWS;
+         usual++) {
+        is_slower &= throughput < app_window_throughput(usual) * MIN_SHARE;
+        is_faster &= throughput > app_window_throughput(usual) * 2;
+        fails_more &=
+            1 - app_window_error_rate(window) < (1 - app_window_error_rate(usual)) * MIN_SHARE;
+    }
+
+    /* A few random arrivals can all have come quickly by chance. */
+    const struct app_window total = app_baseline_total(self);
+    const double deficit = 1 - throughput / (app_window_throughput(&total) * MIN_SHARE);
+    is_slower &= deficit * deficit * (double)total.successes >=
+                 STANDARD_ERRORS * STANDARD_ERRORS * randomness(self);
+
+    if (fails_more)
+        return APP_TOO_MANY_ERRORS;
+    return is_slower ? APP_TOO_SLOW : is_faster ? APP_CATCHING_UP : APP_NEAR_BASELINE;
+}

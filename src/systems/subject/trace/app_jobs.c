@@ -1,0 +1,67 @@
+/* Only counts are kept here.  workload/job_history.h has the jobs, and completes their events. */
+#include "systems/subject/trace/app_jobs.h"
+
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "systems/subject/trace/events.h"
+
+static void on_end(struct app_jobs *self, uint32_t number, int64_t now_us) {
+    if (number <= self->last_lost) {
+        self->late++;
+        return;
+    }
+
+    self->open--;
+    if (number > self->last_awaited) {
+        self->has_later_ended = true;
+    } else {
+        self->awaited--;
+        self->deadline_us = time_plus(now_us, self->timeout_us);
+    }
+}
+
+static void on_line(struct app_jobs *self, const struct event *event) {
+    const struct system_event *own = system_event(event);
+    if (own->work_kind == WORK_BEGINS && own->job_past == JOB_NEW) {
+        self->begun++;
+        self->open++;
+    } else if (own->work_kind != WORK_BEGINS && own->job_past == JOB_BEGUN) {
+        on_end(self, own->job_number, event->t_us);
+    } else if (own->job_past == JOB_NEW) {
+        self->has_later_ended = true; /* a worker can be quicker than the producer's line */
+    }
+}
+
+static void on_deadline(struct app_jobs *self, const struct event *status) {
+    self->stage = self->has_later_ended ? APP_JOBS_CHECKED : APP_JOBS_STUCK;
+    if (!self->has_later_ended)
+        return;
+
+    if (self->lost == 0)
+        text_copy(self->first_lost, sizeof self->first_lost, app_status(status)->oldest_job);
+    self->lost += self->awaited;
+    self->open -= self->awaited;
+    self->last_lost = self->last_awaited;
+}
+
+void app_jobs_event(struct app_jobs *self, const struct event *event, bool is_recovered) {
+    const enum system_event_kind kind = system_event_kind(event);
+    if (kind == SYSTEM_EVENT_APP_JOB)
+        on_line(self, event);
+
+    if (self->stage == APP_JOBS_DUE && is_recovered) {
+        self->stage = APP_JOBS_AWAITED;
+        self->last_awaited = self->begun;
+        self->awaited = self->open;
+        self->deadline_us = time_plus(event->t_us, self->timeout_us);
+        self->has_later_ended = false;
+    }
+
+    if (self->stage != APP_JOBS_AWAITED)
+        return;
+    if (self->awaited <= 0)
+        self->stage = APP_JOBS_CHECKED;
+    else if (kind == SYSTEM_EVENT_APP_STATUS && is_recovered && event->t_us >= self->deadline_us)
+        on_deadline(self, event);
+}
