@@ -4,12 +4,14 @@ import contextlib
 import json
 import os
 import shlex
+import shutil
 import subprocess
 import tempfile
 import time
 from dataclasses import dataclass
 from pathlib import Path
 
+import pytest
 from judge import Truth, Verdict
 from recorded import read_trace
 
@@ -27,6 +29,11 @@ A_LEADS = "--state '[ $NODE = A ] && echo leader || echo follower'"
 
 SECOND_US = 1_000_000
 PASS, FAIL, USAGE, INCONCLUSIVE = range(4)  # exit codes
+
+needs_haproxy = pytest.mark.skipif(
+    not shutil.which("haproxy") and not shutil.which("/usr/sbin/haproxy"),
+    reason="HAProxy is not installed",
+)
 
 
 def wait_for(condition, timeout_s=120):

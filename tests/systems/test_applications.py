@@ -1,44 +1,293 @@
-"""An application beside a Redis failover."""
+"""Applications beside a Redis failover. Most tests come in pairs: an application with a bug, and
+its corrected twin. `pytest -k twin` runs all those that must pass."""
 
 # slow: it waits for real clusters.
+# workers: 6
 
 import re
 
 import pytest
-from lib import FAIL, PASS
+from lib import FAIL, INCONCLUSIVE, PASS, USAGE, needs_haproxy, wait_for
 
 pytestmark = pytest.mark.needs("redis")
 
 ORDERS = "assets/applications/orders.py"
+APPS = "tests/data/apps"
+
+# Redis itself loses writes in a failover, which is not what these tests are about.
+REDIS = "--timeouts short --max-lost 99999 -- redis"
+READ_ONLY = "You can't write against a read only replica"
+SAVES = "--works 'order saved'"
+JOBS = r"--begins 'accepted (?<job>\d+)' --ends 'finished (?<job>\d+)'"
+
+# It is quicker than the row `kill`, which goes on to revive the node. It ends as soon as the cluster
+# serves, so the run has to wait for the application by itself.
+FAILOVER = """
+    0s  kill leader
+    +0s expect leader in others within 120s
+    +0s expect writes within 120s
+"""
 
 
-def fail_over(cli, options):
-    """The scenario ends as soon as the cluster serves, without waiting for the application."""
-    scenario = """
-        0s  kill leader
-        +0s expect leader in others within 120s
-        +0s expect writes within 120s
-    """
-    common = "--timeouts short --max-lost 999 --set idle=1s --works 'order saved'"
-    return cli.run(f"{common} {options} -- redis down-after-milliseconds=4000", scenario)
+def app(*commands):
+    return " ".join(f"--app '{APPS}/{command}'" for command in commands)
 
 
-def test_an_application_with_a_timeout_follows_the_failover(cli):
-    run = fail_over(cli, f"--app '{ORDERS} --timeout 1'")
+def inject(cli, fault, options):
+    """Runs a row of the survey, or the scenario FAILOVER."""
+    arguments = f"{options} {REDIS}"
+    return cli.run(arguments, FAILOVER) if fault == FAILOVER else cli.survey(fault, arguments)
 
-    assert run["exit"] == PASS
+
+def passes(cli, fault, options):
+    row = inject(cli, fault, f"--set patience=180s {options}")
+    assert row["exit"] == PASS, row["reason"]
+    assert row["app"]["recovered"]
+    return row
+
+
+def fails(cli, fault, options, patience_s=20):
+    row = inject(cli, fault, f"--set patience={patience_s}s {options}")
+    assert row["exit"] == FAIL, row["reason"]
+    return row
+
+
+def explained(cli, row):
+    return " ".join(cli.explain(row.trace, "-q").split())
+
+
+def throughput_share(row):
+    """Returns the throughput in the outage, as a share of the baseline's."""
+    return row["app"]["outage"]["throughput_per_s"] / row["app"]["baseline"]["throughput_per_s"]
+
+
+def numbers(pattern, text):
+    found = re.search(pattern.replace("N", "([0-9.]+)"), text)
+    assert found, text
+    return [float(number) for number in found.groups()]
+
+
+# ---- the baseline ----
+
+
+@pytest.mark.parametrize("load", ["--burst 50 --pause 1", "--pause 2"], ids=["bursty", "sparse"])
+def test_twin_a_healthy_application_with_long_gaps_passes(cli, load):
+    passes(cli, FAILOVER, f"{app(f'workers.py {load}')} {SAVES}")
+
+
+def test_too_few_samples_for_a_baseline_are_inconclusive(cli):
+    run = cli.run(f"{app('workers.py --pause 30')} {SAVES} {REDIS}", "0s end")
+
+    assert run["exit"] == INCONCLUSIVE
+    assert "too few samples" in run["reason"]
+
+
+# ---- a partial recovery ----
+
+
+def test_three_of_four_workers_that_never_return_fail(cli):
+    row = fails(cli, "kill", f"{app('workers.py --workers 4 --pinned 3')} {SAVES}")
+    before, after = numbers("throughput fell from N/s to N/s", row["reason"])
+
+    assert 0 < after < before / 2
+    assert 0 < throughput_share(row) < 0.5
+    assert not row["app"]["recovered"]
+    assert row["app"]["error"].startswith("ERROR")
+    assert f"printing `{row['app']['error']}`" in explained(cli, row)
+
+
+def test_twin_four_workers_that_follow_the_master_pass(cli):
+    row = passes(cli, "kill", f"{app('workers.py --workers 4')} {SAVES}")
+    assert "lost_jobs" not in row["summary"]
+
+
+def test_half_of_a_pool_on_the_read_only_node_fails(cli):
+    row = fails(cli, "switchover", f"{app('workers.py --workers 8 --pinned 4')} {SAVES}", 30)
+
+    assert 0 < throughput_share(row) < 0.75
+    assert READ_ONLY in row["app"]["error"]
+
+
+def test_twin_a_pool_that_follows_a_switchover_passes(cli):
+    passes(cli, "switchover", f"{app('workers.py --workers 8')} {SAVES}")
+
+
+def test_an_application_that_stays_slow_fails_under_max_downtime(cli):
+    slow = app("workers.py --pause 0.1 --pause-after-error 6")
+    row = fails(cli, "kill", f"{slow} {SAVES} --max-downtime 25s", 180)
+    before, after = numbers("throughput fell from N/s to N/s", row["reason"])
+
+    assert "within --max-downtime" in row["reason"]
+    assert "its longest gap grew from" in row["reason"]
+    assert after < before / 4
+
+
+def test_twin_an_application_that_speeds_up_again_passes(cli):
+    passes(cli, "kill", f"{app('workers.py --pause 0.1')} {SAVES}")
+
+
+def test_every_second_request_failing_fails(cli):
+    row = fails(cli, "switchover", f"{app('api.py --pinned')} --request {APPS}/request.sh", 30)
+    before, after = numbers("error rate rose from N% to N%", row["reason"])
+
+    assert before == 0 and 30 < after < 70
+    assert row["app"]["symptom"] == "errors"
+    assert "The request keeps failing with `error: 503" in explained(cli, row)
+
+
+def test_twin_requests_that_succeed_again_pass(cli):
+    row = passes(cli, "switchover", f"{app('api.py')} --request {APPS}/request.sh")
+    assert row["app"]["baseline"]["error_rate"] == 0
+
+
+# ---- the user's HAProxy ----
+
+BEHIND_PROXY = f"{app('workers.py --workers 8 --proxy')} {SAVES} --config haproxy.cfg"
+
+
+@needs_haproxy
+def test_a_proxy_that_leaves_connections_on_the_old_master_fails(cli):
+    cli.write("haproxy.cfg", cli.read(f"{APPS}/haproxy.cfg"))
+    row = fails(cli, "switchover", BEHIND_PROXY, 30)
+
+    assert not row["app"]["recovered"]
+    assert READ_ONLY in row["app"]["error"]
+
+
+@needs_haproxy
+def test_twin_a_proxy_that_closes_them_passes(cli):
+    config = cli.read(f"{APPS}/haproxy.cfg")
+    cli.write("haproxy.cfg", config.replace("rise 1", "rise 1 on-marked-down shutdown-sessions"))
+    passes(cli, "switchover", BEHIND_PROXY)
+
+
+# ---- jobs ----
+
+
+def queue(flaw=""):
+    return f"{app('jobs.py producer', f'jobs.py worker {flaw}')} {JOBS}"
+
+
+def job_counts(row):
+    return row["summary"]["lost_jobs"], row["summary"]["duplicate_jobs"]
+
+
+def test_accepted_jobs_that_vanish_are_counted(cli):
+    row = fails(cli, "kill", f"{queue('--drops')} --set job-timeout=5s", 180)
+
+    dropped = row.log("app-2").count("ERROR")
+    assert dropped > 0
+    assert job_counts(row) == (dropped, 0)
+
+
+def test_twin_jobs_that_are_retried_pass(cli):
+    assert job_counts(passes(cli, "kill", queue())) == (0, 0)
+
+
+def test_jobs_that_end_twice_are_counted(cli):
+    row = fails(cli, FAILOVER, queue("--repeats 7"), 180)
+
+    assert job_counts(row) == (0, 7)
+    assert "--set max-duplicate-jobs" in explained(cli, row)
+
+
+def test_twin_duplicates_within_the_limit_pass(cli):
+    row = passes(cli, FAILOVER, f"{queue('--repeats 7')} --set max-duplicate-jobs=7")
+    assert job_counts(row) == (0, 7)
+
+
+def test_a_job_that_is_redelivered_after_the_timeout_is_lost(cli):
+    row = fails(cli, FAILOVER, f"{queue('--redelivers-after 600')} --set job-timeout=5s", 180)
+
+    assert job_counts(row) == (1, 0)
+    assert "--set job-timeout" in explained(cli, row)
+
+
+def test_twin_a_job_that_is_redelivered_within_the_timeout_is_awaited(cli):
+    row = passes(cli, FAILOVER, f"{queue('--redelivers-after 25')} --set job-timeout=600s")
+    finished = [int(job) for job in re.findall(r"finished (\d+)", row.log("app-2"))]
+
+    assert job_counts(row) == (0, 0)
+    assert finished != sorted(finished)
+
+
+# ---- several processes ----
+
+PRODUCER = "workers.py --workers 8"
+BOTH_WORK = f"--works 'mail sent' {SAVES}"
+
+
+def test_a_worker_that_cannot_start_is_a_usage_error(cli):
+    options = f"--app 'echo worker cannot start; exit 1' {app(PRODUCER)} {BOTH_WORK}"
+    done = cli(f"survey --only kill -q {options} {REDIS}")
+    said = " ".join((done.stdout + done.stderr).split())
+
+    assert done.returncode == USAGE
+    assert "the first --app has not started" in said
+    assert "worker cannot start" in said
+
+
+def test_a_worker_that_never_works_again_fails_although_the_throughput_is_back(cli):
+    worker = 'workers.py --pinned 1 --says "mail sent"'
+    row = fails(cli, FAILOVER, f"{app(PRODUCER, worker)} {BOTH_WORK}")
+
+    assert "the second --app stopped working" in row["reason"]
+    assert row["app"]["symptom"] == "silent"
+
+
+def test_twin_a_producer_and_a_worker_that_both_return_pass(cli):
+    worker = 'workers.py --says "mail sent"'
+    row = passes(cli, FAILOVER, f"{app(PRODUCER, worker)} {BOTH_WORK}")
+
+    assert "did not have to work" not in explained(cli, row)
+
+
+# ---- the reason ----
+
+STAYS_SUBSCRIBED = "idle connection to A, the old primary"
+
+
+def test_an_idle_connection_to_the_old_primary_is_named(cli):
+    """Sentinel closes that connection in the end, so the application does recover."""
+    row = passes(cli, "switchover", f"{app('subscriber.py --stays')} --works received")
+
+    assert row["summary"]["app_downtime_us"] > 0
+
+
+def test_twin_a_subscriber_that_moves_passes(cli):
+    row = passes(cli, "switchover", f"{app('subscriber.py')} --works received")
+    assert STAYS_SUBSCRIBED not in explained(cli, row)
+
+
+def test_the_progress_shows_a_recurring_error_before_the_run_ends(cli):
+    options = f"--set patience=900s {app('counter.sh --pinned')} {SAVES}"
+    with cli.start(f"survey --only switchover {options} {REDIS}") as process:
+        wait_for(lambda: "READONLY" in cli.read("stderr"), 300)
+        assert process.poll() is None
+        assert "FAIL" not in cli.read("stdout")
+
+
+def test_twin_a_script_that_asks_for_the_master_each_time_passes(cli):
+    passes(cli, "switchover", f"{app('counter.sh')} {SAVES}")
+
+
+# ---- the example of the manual ----
+
+
+def test_twin_an_application_with_a_timeout_follows_the_failover(cli):
+    run = passes(cli, FAILOVER, f"--app '{ORDERS} --timeout 1' {SAVES}")
+
     assert run["summary"]["app_downtime_us"] > 0
     assert "app_downtime_goes_on" not in run["summary"]
 
 
 def test_an_application_without_a_timeout_stays_on_the_old_primary(cli):
-    run = fail_over(cli, f"--app {ORDERS} --set patience=10s --report report.html")
+    run = fails(cli, FAILOVER, f"--app {ORDERS} {SAVES} --report report.html", 10)
     text = cli.explain(run.trace, "-q")
 
-    assert run["exit"] == FAIL
     assert run["summary"]["app_downtime_goes_on"]
     assert run["app"]["exits"] == 0
-    assert re.search("the cluster served again after .*, your application not within", text)
+    assert "your application did not recover, although the cluster served for 10 s" in text
     assert re.search("It still waits on its connection to ., the old primary. Set timeouts", text)
     assert "App downtime" in cli.read("report.html")
-    assert "application not served" in cli.read("report.html")
+    assert "application down or degraded" in cli.read("report.html")

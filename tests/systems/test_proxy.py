@@ -1,21 +1,15 @@
 """The user's haproxy.cfg: how it is read, which nodes run, and a real HAProxy with it."""
 
 import re
-import shutil
 from unittest import mock
 
 import pytest
 from configs import DATA, SHIPPED, configured, head_values
-from lib import USAGE
+from lib import USAGE, needs_haproxy
 from ringleader import UsageError
 
 MEMBERS = {"10.0.0.1": (), "10.0.0.2": (), "10.0.0.3": ()}
 WITH_PROXY = {"galera", "mysql", "patroni", "rabbitmq", "redis", "repmgr", "valkey", "vault"}
-
-needs_haproxy = pytest.mark.skipif(
-    not shutil.which("haproxy") and not shutil.which("/usr/sbin/haproxy"),
-    reason="HAProxy is not installed",
-)
 
 
 def example(name):

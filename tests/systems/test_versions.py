@@ -2,6 +2,9 @@
 
 # workers: 3
 
+import json
+import shutil
+
 import pytest
 from lib import FAIL, INCONCLUSIVE, PASS, SECOND_US, USAGE
 
@@ -51,6 +54,22 @@ def test_each_node_reports_the_version_that_it_runs(cli):
     assert run["system"] == "Release 1 and Release 2"
     assert last_versions(run) == {"A": "1", "B": "2", "C": "1"}
     assert "Versions: Release 1 on A and C; Release 2 on B" in setup_lines(cli, arguments)
+
+
+@pytest.mark.slow
+@pytest.mark.needs("redis")
+def test_the_result_and_the_trace_name_the_version_in_the_folder_and_not_that_on_the_path(cli):
+    cli.write(
+        "new/redis-server",
+        f"""#!/bin/bash
+        [ "$1" != --version ] || exec echo Redis server v=8.8.0
+        exec -a redis-server {shutil.which("redis-server")} "$@"
+        """,
+    )
+    run = cli.run("--timeouts short -- redis programs=new", "0s end")
+
+    assert run["system"] == "Redis 8.8.0"
+    assert json.loads(run.trace.read_text().splitlines()[0])["system"] == "Redis 8.8.0"
 
 
 def test_a_server_that_is_not_the_announced_one_is_reported(cli):
