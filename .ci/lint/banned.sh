@@ -6,7 +6,7 @@ export LC_ALL=C
 
 # calls | the only places that may (- for none) | what to do instead; in regular expressions
 export CALLS='
-(fork|vfork|system|popen|daemon) | src/systems/(node/(member|supervisor)|clock/member_clock|workload/requests)[.]c|src/bench/pool/worker | never fork a program with threads: posix_spawn
+(fork|vfork|system|popen|daemon) | src/systems/(node/(member|supervisor)|clock/member_clock|workload/(requests|app_processes))[.]c|src/bench/pool/worker | never fork a program with threads: posix_spawn
 pthread_(cancel|kill|detach|exit) | - | end a thread by its wake descriptor and join it
 (strn?cpy|strn?cat|v?sprintf|gets|stpcpy) | - | core/base/text.h, snprintf
 (s?rand|rand_r|s?random|[dejlmn]rand48|arc4random[a-z_]*) | - | core/base/rng.h is the only source of random numbers
