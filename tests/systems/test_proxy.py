@@ -96,7 +96,9 @@ def test_servers_on_one_host_are_told_apart_by_their_ports():
 
 
 def test_a_server_goes_to_the_node_whose_own_file_has_its_host():
-    files = {f"{node}:{node}.conf": f"bind 192.0.2.{n}\n" for node, n in zip("ABC", "312", strict=True)}
+    files = {
+        f"{node}:{node}.conf": f"bind 192.0.2.{n}\n" for node, n in zip("ABC", "312", strict=True)
+    }
     config = configured("redis", files=files).config
     members = {node: config.names_of(node) for node in "ABC"}
     assert re.findall(r"server s\d (\w)", rendered("redis", listen(), members)) == ["B", "C", "A"]
@@ -138,7 +140,9 @@ def test_a_check_keeps_its_password_only_if_redis_has_the_users_file():
     ],
 )
 def test_passwords_are_known_as_secrets(line):
-    assert "example-phrase" in head_values(configured("redis", files={"lb": listen(line)}), "secret")
+    assert "example-phrase" in head_values(
+        configured("redis", files={"lb": listen(line)}), "secret"
+    )
 
 
 def test_a_template_of_servers_gets_one_for_each_member():
@@ -236,7 +240,10 @@ def test_all_clients_reach_the_master_on_the_bound_port(cli):
 @pytest.mark.slow
 @pytest.mark.needs("redis")
 def test_the_proxys_file_does_not_claim_the_timeouts_of_the_servers(cli):
-    cli.write("lb", listen("option tcp-check", r"tcp-check send ROLE\r\n", "tcp-check expect string master"))
+    cli.write(
+        "lb",
+        listen("option tcp-check", r"tcp-check send ROLE\r\n", "tcp-check expect string master"),
+    )
     cli.write("idle.ring", "0s end")
     done = cli("run idle.ring --timeouts short --config lb -- redis")
     assert re.search(r"(?m)^Redis [\d.]+, short timeouts$", done.stdout + done.stderr)
@@ -246,7 +253,9 @@ def test_the_proxys_file_does_not_claim_the_timeouts_of_the_servers(cli):
 @pytest.mark.slow
 @pytest.mark.needs("redis")
 def test_a_check_that_no_server_passes_ends_the_start(cli):
-    cli.write("lb", listen("option tcp-check", r"tcp-check send PING\r\n", "tcp-check expect string PANG"))
+    cli.write(
+        "lb", listen("option tcp-check", r"tcp-check send PING\r\n", "tcp-check expect string PANG")
+    )
     cli.write("idle.ring", "0s end")
     done = cli("run idle.ring --timeouts short --config lb -- redis")
     assert done.returncode == USAGE and "no server passes its check" in done.stderr

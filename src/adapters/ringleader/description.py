@@ -160,7 +160,9 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "system": system.title,
         "interpreter": sys.executable,
         "install": system.install,
-        "config": " ".join(_file_kinds(system, bool(system.user_proxy) and not system.config_files)),
+        "config": " ".join(
+            _file_kinds(system, bool(system.user_proxy) and not system.config_files)
+        ),
         "check-options": True,
         "settings": True,
         "nodes": system.nodes,

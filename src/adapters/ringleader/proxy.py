@@ -193,8 +193,10 @@ class UserProxy:
         if wait_until(lambda: is_over() or passes(), timeout_s):
             return
 
-        results = (f"{one['svname']}: {one['last_chk']}" for one in attempt(self._servers) or ())
-        problem = f"the cluster is up, but no server passes its check ({next(results, 'none')})"
+        # `last_chk` is empty while a check is in progress.
+        server = max(attempt(self._servers) or [{}], key=lambda one: one.get("last_chk", ""))
+        result = filter(None, map(server.get, ("svname", "check_status", "last_chk")))
+        problem = f"the cluster is up, but no server passes its check: {' '.join(result)}"
         process.kill()
         process.wait()
         raise self._config.file.error(problem)

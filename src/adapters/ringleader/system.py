@@ -175,7 +175,7 @@ class System(ABC):
         return UserProxy(files, self.proxy, self.ports, self.config.names_of)
 
     def entry_port(self, usual: int) -> int:
-        """Returns the port of {host} in variables(): the one that the user's proxy binds, if any."""
+        """Returns the port of {host} in variables(), which the user's proxy may have changed."""
         return self.user_proxy.port if self.user_proxy else usual
 
     def use_programs(self, upgraded: bool) -> None:

@@ -61,7 +61,9 @@ _SECRET = re.compile(
 _REJECTS = re.compile(r"(tcp-request \w+|http-request) (reject|deny|silent-drop|auth)\b")
 _SERVER_STATE = re.compile(r"nbsrv|srv_is_up|connslots")
 _PRIMARY_CHECK = re.compile(r"expect [^!\n]*master(?!_)|/(primary|master|leader|read-write)\b")
-_REPLICA_CHECK = re.compile(r"expect (?:[^!\n]*slave\b|! .*master)|/(replica|read-only|standby|a?sync)")
+_REPLICA_CHECK = re.compile(
+    r"expect (?:[^!\n]*slave\b|! .*master)|/(replica|read-only|standby|a?sync)"
+)
 _REPLICA_NAME = re.compile(r"(?i)replica|slave|standby|read(?!.?write)|(?<![a-z])ro(?![a-z])")
 _DATABASE_PORTS = {3306, 5432, 5672, 6379, 8200}
 
@@ -368,7 +370,7 @@ class HaproxyConfig:
 
     def _match_members(self, members: Mapping[str, Collection[str]]) -> dict[str, str]:
         """Servers go to the members that have their names, and the rest to the others in order."""
-        addresses = {}
+        addresses: dict[str, str] = {}
         for key, names in self.members.items():
             found = [address for address, own in members.items() if names & {*own}]
             if len(found) == 1 and found[0] not in addresses.values():
@@ -538,7 +540,9 @@ class HaproxyConfig:
             hosts = dict.fromkeys(ip for one in lines for ip in _IP_ADDRESS.findall(one.text))
             keys = dict(zip(hosts, keys, strict=True)) if len(hosts) == len(keys) else {}
         if host not in keys:
-            raise self.file.error("the check expects an address that is no one server's", line.number)
+            raise self.file.error(
+                "the check expects an address that is no one server's", line.number
+            )
 
         self.file.replace(line.name, Reason.ADDRESS)
         ours = self._addresses.get(keys[host], "no-such-node")

@@ -174,7 +174,8 @@ class Redis(RedisServers):
 
         proxy_configs = self.user_proxy.configs if self.user_proxy else []
         names = [lines[0].words[0] for lines in self.sentinel_files]
-        name = next(filter(None, [*names, *(one.master_name() for one in proxy_configs), "mymaster"]))
+        names += [one.master_name() for one in proxy_configs]
+        name = next(filter(None, names), "mymaster")
         own_files = self.config.files(SENTINEL_FILE)
         ours = [Directive("sentinel monitor", f"{name} - - ''")]
         monitor, *self.their_sentinel = with_first_master(own_files) if own_files else ours

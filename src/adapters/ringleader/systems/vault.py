@@ -354,7 +354,10 @@ class Vault(System):
         return 3.5 * (seconds(parameters.get("performance_multiplier")) or 5) + 2.5
 
     def variables(self) -> Mapping[str, str]:
-        return {"VAULT_ADDR": url_of("{host}", self.entry_port(PORT)), "VAULT_TOKEN": APPLICATION_TOKEN}
+        return {
+            "VAULT_ADDR": url_of("{host}", self.entry_port(PORT)),
+            "VAULT_TOKEN": APPLICATION_TOKEN,
+        }
 
     # ---- starting ----
 
