@@ -12,14 +12,20 @@ TEST(a_group_is_refused_unless_its_name_means_something_there) {
     static struct system_setup all = { .begins = "(?<lock>.)(?P<job>.)(?<token>.)", .ends = "(x)" };
     static struct system_setup other = { .works = "(?<tick>.)" };
     static struct system_setup only_end = { .begins = "x", .ends = "(?<job>.)" };
-    static struct system_setup app = { .works = "(?<job>.)", .has_app = true };
+    static struct system_setup app = { .works = "(?<lock>.)", .has_app = true };
+    static struct system_setup unpaired = { .begins = "(?<job>.)", .ends = "x", .has_app = true };
+    static struct system_setup paired = { .begins = "(?<job>.)",
+                                          .ends = "(?<job>x)|(?<job>y)",
+                                          .has_app = true };
 
     EXPECT_TEXT(refusal(&all), "");
     assert_true(all.groups.has_lock && all.groups.has_job && all.groups.has_token);
     EXPECT_TEXT(refusal(&other),
                 "--works has a group `tick`[...]`lock`[...]`job`[...]`token`[...]");
     EXPECT_TEXT(refusal(&only_end), "--ends has the group `job`, so --begins needs it[...]");
-    EXPECT_TEXT(refusal(&app), "with --app, [...]");
+    EXPECT_TEXT(refusal(&app), "--works has a group `lock`, but with --app [...]");
+    EXPECT_TEXT(refusal(&unpaired), "with --app, --begins and --ends both need a group `job`[...]");
+    EXPECT_TEXT(refusal(&paired), "");
 }
 
 TEST(long_values_that_differ_only_at_their_end_stay_different) {
