@@ -15,6 +15,7 @@
 #include "systems/subject/trace/state.h"
 
 #define EVENTS_LAG_US (5 * US_PER_S) /* the events that show a missed limit have come by then */
+enum { JOB_TIMEOUTS_MAX = 5 };
 
 static const struct app *app_of(const struct monitor *monitor) {
     return &system_state(&monitor->state)->app;
@@ -76,13 +77,17 @@ int64_t judge_app_open_us(const struct monitor *monitor, int64_t asked_us) {
         set_is_empty(state_awake(&monitor->state)))
         return TIME_PAST;
 
+    /* Each change of a role, and each end of an awaited job, begins the wait for jobs again. */
+    const int64_t latest_us = time_plus(time_plus(asked_us, app->limit_us),
+                                        JOB_TIMEOUTS_MAX * app->jobs.timeout_us);
+    const int64_t jobs_us = time_min(app->jobs.deadline_us, latest_us);
     if (app->condition == APP_RECOVERED && app->jobs.stage == APP_JOBS_AWAITED)
-        return time_plus(app->jobs.deadline_us, EVENTS_LAG_US);
+        return time_plus(jobs_us, EVENTS_LAG_US);
     if (app->condition == APP_RECOVERED && app->served_us > asked_us)
         return TIME_PAST;
 
-    /* A cluster that comes and goes must not keep the run going.  Jobs may have been awaited. */
-    const int64_t from_us = time_max(asked_us, app->jobs.deadline_us);
+    /* A cluster that comes and goes must not keep the run going. */
+    const int64_t from_us = time_max(asked_us, app->has_jobs ? jobs_us : 0);
     const int64_t last_us = app_deadline_us(app, time_plus(from_us, monitor->state.patience_us));
     const int64_t wait_us =
         time_max(app->limit_us, app_baseline_max_gap_us(&app->baseline)) + EVENTS_LAG_US;
@@ -108,7 +113,7 @@ const struct own_reason *judge_app_doubt(const struct app *app, int64_t now_us) 
     static const struct own_reason jobs_open = {
         .words = "its jobs were still awaited",
         .forbids_pass = true,
-        .doubt = "jobs of your application were still open when the run ended",
+        .doubt = "jobs of your application were still open when the run ended (--set job-timeout)",
     };
     static const struct own_reason jobs_stuck = {
         .words = "no later job has ended",
