@@ -1,5 +1,5 @@
 /* The data of a report's timeline: what each node was over time, what was done to the cluster,
- * and how many writes were acknowledged.
+ * how many writes were acknowledged, and how the user's application fared.
  *
  * Its memory is bounded, however long the run is.  What is full becomes coarser: short stretches
  * of a lane are joined, marks that lie close together become one, and writes are counted in wider
@@ -83,8 +83,12 @@ struct timeline_mark {
     char label[64];
 };
 
+/* What is counted of the user's application. */
+enum app_series { SERIES_SUCCESSES, SERIES_ERRORS, SERIES_COUNT };
+
 struct write_bin {
     uint64_t acknowledged, lost;
+    uint64_t app[SERIES_COUNT];
 };
 
 /* Ties the times of a timeline of log files to the calendar. */
@@ -107,6 +111,9 @@ struct timeline {
     struct write_bin bin[TIMELINE_BINS];
     uint64_t acknowledged, lost; /* in all bins */
     int writes_per_s_max;        /* no more can have been made; 0: unknown */
+    uint64_t app[SERIES_COUNT];  /* in all bins */
+    int64_t app_from_us;         /* the time of the first of these */
+    double app_baseline_per_s;   /* its successes before any fault, set by the owner; 0: unknown */
     bool lacks_memory;           /* something could not be added */
 };
 
@@ -128,6 +135,8 @@ void timeline_add_mark(struct timeline *self, int64_t t_us, enum mark_kind kind,
  * been counted as acknowledged before. */
 void timeline_add_writes(struct timeline *self, int64_t first_us, int64_t last_us, uint32_t count,
                          bool lost);
+/* Counts successes or errors of the application at t_us. */
+void timeline_add_app(struct timeline *self, enum app_series series, int64_t t_us, uint32_t count);
 
 /* Return the stretches of a lane, or the marks, and their number in *count. */
 const struct lane_stretch *timeline_stretches(const struct timeline *self, int lane, int *count);

@@ -347,3 +347,52 @@ double plot_highest_rate(const struct plot *self, int64_t bar_us) {
 
     return highest;
 }
+
+/* ---- the application ---- */
+
+double plot_app_rate(const struct plot *self, const struct plot_series *series, int64_t t_us) {
+    const struct timeline *timeline = self->window.timeline;
+    const int64_t bar_us = series->bar_us, from_us = t_us / bar_us * bar_us;
+    const int64_t first = from_us / timeline->bin_us;
+    uint64_t sum = 0;
+    for (int64_t i = first; i < first + bar_us / timeline->bin_us && i < TIMELINE_BINS; i++)
+        sum += timeline->bin[i].app[series->series];
+
+    /* The first and the last bar are partial.  A sliver with one success must not set the scale. */
+    const int64_t covered_us =
+        time_min(from_us + bar_us, timeline->end_us) - time_max(from_us, timeline->app_from_us);
+    return (double)sum * US_PER_S / (double)time_max(covered_us, bar_us / 2);
+}
+
+int plot_app_series(const struct plot *self, int columns, struct plot_series out[SERIES_COUNT]) {
+    enum { SUCCESSES_PER_BAR = 3, BARS_MIN = 8 };
+    static const char *const names[SERIES_COUNT] = { "app ok/s", "errors/s" };
+    const struct timeline *timeline = self->window.timeline;
+    const double baseline_per_s = timeline->app_baseline_per_s;
+    int64_t bar_us = plot_bar_us(self, columns);
+    while (baseline_per_s > 0 && baseline_per_s * (double)bar_us < SUCCESSES_PER_BAR * US_PER_S &&
+           bar_us < timeline->end_us / BARS_MIN)
+        bar_us *= 2;
+
+    int count = 0;
+    for (enum app_series series = 0; series < SERIES_COUNT; series++) {
+        if (timeline->app[series] == 0)
+            continue;
+
+        const double reference = series == SERIES_SUCCESSES ? baseline_per_s : 0;
+        struct plot_series *bars = &out[count++];
+        *bars = (struct plot_series){ series, names[series], bar_us, reference, reference };
+        for (int64_t t_us = self->window.from_us / bar_us * bar_us; t_us < self->window.until_us;
+             t_us += bar_us) {
+            const double rate = plot_app_rate(self, bars, t_us);
+            if (rate > bars->highest_per_s)
+                bars->highest_per_s = rate;
+        }
+    }
+
+    return count;
+}
+
+struct short_text plot_format_rate(double per_s) {
+    return per_s >= 10 ? short_format("%.0f", per_s) : short_format("%.2g", per_s);
+}

@@ -68,3 +68,20 @@ int64_t plot_bar_us(const struct plot *self, int columns);
 struct plot_rate plot_rate(const struct plot *self, int64_t bar_us, int64_t t_us);
 /* Returns the highest rate of acknowledged writes among the bars in the window. */
 double plot_highest_rate(const struct plot *self, int64_t bar_us);
+
+/* The bars of one series of the application. */
+struct plot_series {
+    enum app_series series;
+    const char *name; /* "app ok/s"; static */
+    int64_t bar_us;
+    double highest_per_s;  /* of the bars in the window, and the baseline */
+    double baseline_per_s; /* 0: none */
+};
+
+/* Stores the series that the run has, with bars at least `columns` wide, and returns their number.
+ * The bars of an application that works seldom are wider, so that none is empty by chance. */
+int plot_app_series(const struct plot *self, int columns, struct plot_series out[SERIES_COUNT]);
+/* Returns the rate per second in the bar that contains t_us. */
+double plot_app_rate(const struct plot *self, const struct plot_series *series, int64_t t_us);
+/* Formats a rate per second: "120", "9.5", "0.25". */
+struct short_text plot_format_rate(double per_s);

@@ -1,5 +1,6 @@
 /* Draws a timeline in SVG.  From top to bottom it has the labels of the marks, the lanes, the bars
- * of writes and the axis.  Downtime and split brain are shaded behind all of these.
+ * of the application and of the writes, and the axis.  Downtime and split brain are shaded behind
+ * all of these.
  *
  * States differ in height and pattern as well as in colour, so that they can be told apart on
  * paper.  All lengths are pixels, and a column of the plot is one pixel. */
@@ -32,6 +33,8 @@ enum {
     LANE_HEIGHT = 26,
     WRITES_HEIGHT = 84,
     WRITES_MARGIN = 14,
+    SERIES_HEIGHT = 60,
+    SERIES_MARGIN = 18,
     AXIS_HEIGHT = 24,
     BAR_WIDTH_MIN = 4,
 };
@@ -41,7 +44,9 @@ struct legend {
     const struct lane_look *look[LANE_STATE_COUNT]; /* NULL: not drawn */
     bool mark[MARK_FAILURE + 1];
     bool writes, lost_writes;
-    int unlabelled; /* marks for whose label the wide picture had no space */
+    bool series[SERIES_COUNT];
+    double baseline_per_s; /* 0: not drawn */
+    int unlabelled;        /* marks for whose label the wide picture had no space */
 };
 
 struct drawing {
@@ -54,6 +59,8 @@ struct drawing {
 };
 
 static const char *const mark_styles[] = { [MARK_FAULT] = "fault", [MARK_FAILURE] = "failure" };
+
+static const char *const series_styles[SERIES_COUNT] = { "successes", "errors" };
 
 static int text_width(const char *string) {
     return text_columns(string) * LETTER_WIDTH;
@@ -267,7 +274,7 @@ static void draw_lanes(struct drawing *self) {
 
 /* Returns a round number that is at least `rate`, for the top of the scale. */
 static double round_up(double rate) {
-    double unit = 1;
+    double unit = rate > 0 && rate < 1 ? 0.1 : 1;
     while (rate > 10 * unit)
         unit *= 10;
 
@@ -277,14 +284,54 @@ static double round_up(double rate) {
     return top;
 }
 
-/* Draws the part of a bar between two heights above the axis. */
-static void draw_write_bar(const struct drawing *self, const char *style, double from_column,
-                           double until_column, double low, double high) {
+/* Draws the part of a bar between two heights above the line `bottom`. */
+static void draw_bar(const struct drawing *self, const char *style, int bottom, double from_column,
+                     double until_column, double low, double high) {
     if (high > low && until_column > from_column)
         print(self->out,
               "<rect class=\"%s\" x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\"/>\n", style,
-              self->left + from_column, self->bottom - high, until_column - from_column,
-              high - low);
+              self->left + from_column, bottom - high, until_column - from_column, high - low);
+}
+
+static void draw_rule(const struct drawing *self, const char *style, double y) {
+    print(self->out, "<path class=\"%s\" d=\"M%d %.0fh%d\"/>\n", style, self->left, y,
+          self->plot.columns);
+}
+
+/* Labels a chart that reaches from 0 at `bottom` to top_rate at `top`. */
+static void draw_scale(const struct drawing *self, const char *name, double top_rate, int top,
+                       int bottom) {
+    draw_rule(self, "grid", top);
+    put_text(self->out, "axis end", self->left - 8, top + 4, plot_format_rate(top_rate).data);
+    put_text(self->out, "axis end", self->left - 8, (top + bottom) / 2 + 4, name);
+    put_text(self->out, "axis end", self->left - 8, bottom, "0");
+}
+
+/* Draws the application's successes or errors.  Each has its own scale, because a loop can fail
+ * far faster than it works. */
+static void draw_series(struct drawing *self, const struct plot_series *bars, int top) {
+    const struct plot *plot = &self->plot;
+    const int64_t bar_us = bars->bar_us;
+    const int64_t from_us = time_max(plot->window.from_us, plot->window.timeline->app_from_us);
+    const int64_t end_us = time_min(plot->window.until_us, plot->window.timeline->end_us);
+    const double top_rate = round_up(bars->highest_per_s);
+    const int bottom = top + SERIES_HEIGHT;
+    draw_scale(self, bars->name, top_rate, top, bottom);
+    draw_rule(self, "base", bottom);
+
+    for (int64_t t_us = from_us / bar_us * bar_us; t_us < end_us; t_us += bar_us) {
+        const double height = plot_app_rate(plot, bars, t_us) / top_rate * SERIES_HEIGHT;
+        draw_bar(self, series_styles[bars->series], bottom,
+                 plot_column(plot, time_max(t_us, from_us)),
+                 plot_column(plot, time_min(t_us + bar_us, end_us)) - 1, 0,
+                 height > 0 && height < 2 ? 2 : height);
+    }
+
+    self->legend->series[bars->series] = true;
+    if (bars->baseline_per_s > 0) {
+        draw_rule(self, "baseline", bottom - bars->baseline_per_s / top_rate * SERIES_HEIGHT);
+        self->legend->baseline_per_s = bars->baseline_per_s;
+    }
 }
 
 /* Draws a bar for the acknowledged writes of each interval.  The lost ones are its lower part. */
@@ -293,13 +340,7 @@ static void draw_writes(struct drawing *self) {
     const int64_t bar_us = plot_bar_us(plot, BAR_WIDTH_MIN);
     const int64_t end_us = time_min(plot->window.until_us, plot->window.timeline->end_us);
     const double top_rate = round_up(plot_highest_rate(plot, bar_us));
-    print(self->out, "<path class=\"grid\" d=\"M%d %dh%d\"/>\n", self->left, self->writes_top,
-          plot->columns);
-    put_text(self->out, "axis end", self->left - 8, self->writes_top + 4,
-             text_temp("%.0f", top_rate));
-    put_text(self->out, "axis end", self->left - 8, self->writes_top + WRITES_HEIGHT / 2 + 4,
-             "writes/s");
-    put_text(self->out, "axis end", self->left - 8, self->bottom, "0");
+    draw_scale(self, "writes/s", top_rate, self->writes_top, self->bottom);
 
     for (int64_t t_us = plot->window.from_us / bar_us * bar_us; t_us < end_us; t_us += bar_us) {
         const struct plot_rate rate = plot_rate(plot, bar_us, t_us);
@@ -310,9 +351,9 @@ static void draw_writes(struct drawing *self) {
         if (lost > 0 && lost < 3)
             lost = 3;
 
-        draw_write_bar(self, "writes", from, until, lost,
-                       rate.acknowledged / top_rate * WRITES_HEIGHT);
-        draw_write_bar(self, "lost", from, until, 0, lost);
+        draw_bar(self, "writes", self->bottom, from, until, lost,
+                 rate.acknowledged / top_rate * WRITES_HEIGHT);
+        draw_bar(self, "lost", self->bottom, from, until, 0, lost);
         self->legend->lost_writes |= lost > 0;
     }
 
@@ -351,7 +392,10 @@ static void draw(FILE *out, struct timeline_window window, int width, struct leg
 
     self.is_crowded = count_marks(&self.plot) > self.plot.columns / MARK_SPACE_MIN;
     self.lanes_top = draw_marks(&self, MEASURE_MARKS) * LABEL_ROW_HEIGHT + MARK_HEIGHT + 2;
-    self.writes_top = self.lanes_top + self.plot.lane_count * LANE_HEIGHT + WRITES_MARGIN;
+    struct plot_series series[SERIES_COUNT];
+    const int series_count = plot_app_series(&self.plot, BAR_WIDTH_MIN, series);
+    const int series_top = self.lanes_top + self.plot.lane_count * LANE_HEIGHT + WRITES_MARGIN;
+    self.writes_top = series_top + series_count * (SERIES_HEIGHT + SERIES_MARGIN);
     self.bottom = self.writes_top + (has_writes ? WRITES_HEIGHT : 4 - WRITES_MARGIN);
 
     /* Without the style sheet, only the wide picture is shown. */
@@ -363,6 +407,8 @@ static void draw(FILE *out, struct timeline_window window, int width, struct leg
     draw_shade(&self, TIMELINE_SPLIT_BRAIN, "split-shade");
     draw_shade(&self, TIMELINE_DOWNTIME, "downtime-shade");
     draw_axis(&self);
+    for (int i = 0; i < series_count; i++)
+        draw_series(&self, &series[i], series_top + i * (SERIES_HEIGHT + SERIES_MARGIN));
     draw_marks(&self, DRAW_LINES);
     draw_lanes(&self);
     if (has_writes)
@@ -380,6 +426,12 @@ static void end_entry(FILE *out, const char *words) {
     print(out, "/></svg>%s</li>\n", words);
 }
 
+static void put_bar_entry(FILE *out, const char *style, const char *words) {
+    begin_entry(out);
+    print(out, "<rect class=\"%s\" x=\"6\" y=\"2\" width=\"10\" height=\"16\"", style);
+    end_entry(out, words);
+}
+
 static void put_legend(FILE *out, const struct legend *legend) {
     fputs("<ul class=\"legend\">\n", out);
     for (enum lane_state state = 0; state < LANE_STATE_COUNT; state++) {
@@ -391,12 +443,21 @@ static void put_legend(FILE *out, const struct legend *legend) {
         end_entry(out, look->words);
     }
 
-    for (int lost = 0; lost < legend->writes + legend->lost_writes; lost++) {
+    if (legend->series[SERIES_SUCCESSES])
+        put_bar_entry(out, series_styles[SERIES_SUCCESSES], "application's throughput");
+    if (legend->baseline_per_s > 0) {
         begin_entry(out);
-        print(out, "<rect class=\"%s\" x=\"6\" y=\"2\" width=\"10\" height=\"16\"",
-              lost ? "lost" : "writes");
-        end_entry(out, lost ? "acknowledged, then lost" : "acknowledged writes");
+        fputs("<path class=\"baseline\" d=\"M1 10h20\"", out);
+        end_entry(out, text_temp("its baseline, %s a second",
+                                 plot_format_rate(legend->baseline_per_s).data));
     }
+
+    if (legend->series[SERIES_ERRORS])
+        put_bar_entry(out, series_styles[SERIES_ERRORS], "application's errors");
+    if (legend->writes)
+        put_bar_entry(out, "writes", "acknowledged writes");
+    if (legend->lost_writes)
+        put_bar_entry(out, "lost", "acknowledged, then lost");
 
     for (enum mark_kind kind = 0; kind <= MARK_FAILURE; kind++) {
         if (!legend->mark[kind])

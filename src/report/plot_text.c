@@ -92,10 +92,16 @@ static void add_lane(struct sketch *self, int lane) {
     add_line(self, lane == TIMELINE_SPLIT_BRAIN, plot_lane_name(&self->plot, lane), cells.data);
 }
 
+/* Returns the character for a rate, on a scale that ends at `highest`. */
+static const char *bar_of(double rate, double highest) {
+    static const char *const bars[] = { "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█" };
+    const size_t level = rate < highest ? (size_t)(rate / highest * 8) : COUNT_OF(bars) - 1;
+    return rate > 0 ? bars[level] : " ";
+}
+
 /* Adds a line of bars for the acknowledged writes, and one on the same scale for the lost ones.
  * Returns the rate that a full bar stands for. */
 static double add_writes(struct sketch *self) {
-    static const char *const bars[] = { "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█" };
     const struct plot *plot = &self->plot;
     const int64_t bar_us = plot_bar_us(plot, 1);
     const double highest = plot_highest_rate(plot, bar_us);
@@ -104,9 +110,7 @@ static double add_writes(struct sketch *self) {
         struct text cells = text_local(4 * LINE_COLUMNS);
         for (int column = 0; column < plot->columns; column++) {
             const struct plot_rate both = plot_rate(plot, bar_us, plot_time_us(plot, column + 0.5));
-            const double rate = lost ? both.lost : both.acknowledged;
-            const size_t level = rate < highest ? (size_t)(rate / highest * 8) : COUNT_OF(bars) - 1;
-            text_add(&cells, rate > 0 ? bars[level] : " ");
+            text_add(&cells, bar_of(lost ? both.lost : both.acknowledged, highest));
         }
 
         add_line(self, lost, lost ? "lost writes" : "writes/s", cells.data);
@@ -140,6 +144,29 @@ static void add_entry(struct text *legend, const char *entry) {
     text_addf(legend, "  %s", entry);
 }
 
+static void add_series(struct sketch *self, const struct plot_series *bars) {
+    const struct plot *plot = &self->plot;
+    const struct timeline *timeline = plot->window.timeline;
+    struct text cells = text_local(4 * LINE_COLUMNS);
+
+    for (int column = 0; column < plot->columns; column++) {
+        const int64_t t_us = plot_time_us(plot, column + 0.5);
+        const bool runs =
+            plot_time_us(plot, column + 1) > timeline->app_from_us && t_us <= timeline->end_us;
+        text_add(&cells, bar_of(runs ? plot_app_rate(plot, bars, t_us) : 0, bars->highest_per_s));
+    }
+
+    add_line(self, bars->series == SERIES_ERRORS, bars->name, cells.data);
+}
+
+static void add_series_entry(struct text *legend, const struct plot_series *bars) {
+    struct text entry = text_local(LINE_COLUMNS);
+    text_addf(&entry, "▁▄█ up to %s %s", plot_format_rate(bars->highest_per_s).data, bars->name);
+    if (bars->baseline_per_s > 0)
+        text_addf(&entry, " (baseline: %s)", plot_format_rate(bars->baseline_per_s).data);
+    add_entry(legend, entry.data);
+}
+
 void plot_text_block(FILE *out, struct timeline_window window) {
     struct text text = text_local(16384);
     struct text labels = text_local(2400), legend = text_local(1200), caption = text_local(400);
@@ -152,6 +179,11 @@ void plot_text_block(FILE *out, struct timeline_window window) {
     add_marks(&self, &labels);
     for (int row = 0; row < self.plot.lane_count; row++)
         add_lane(&self, self.plot.lane[row]);
+
+    struct plot_series series[SERIES_COUNT];
+    const int series_count = plot_app_series(&self.plot, 1, series);
+    for (int i = 0; i < series_count; i++)
+        add_series(&self, &series[i]);
     const double highest = window.timeline->acknowledged > 0 ? add_writes(&self) : 0;
     add_axis(&self);
 
@@ -161,6 +193,8 @@ void plot_text_block(FILE *out, struct timeline_window window) {
             add_entry(&legend, text_temp("%s %s", look->glyph, look->words));
     }
 
+    for (int i = 0; i < series_count; i++)
+        add_series_entry(&legend, &series[i]);
     if (highest > 0)
         add_entry(&legend, text_temp("▁▄█ up to %.0f acknowledged writes a second", highest));
     text_add_char(&text, '\n');

@@ -148,6 +148,8 @@ static void widen_bins(struct timeline *self) {
         self->bin[i] = (struct write_bin){ 0 };
         self->bin[i / 2].acknowledged += narrow.acknowledged;
         self->bin[i / 2].lost += narrow.lost;
+        for (enum app_series series = 0; series < SERIES_COUNT; series++)
+            self->bin[i / 2].app[series] += narrow.app[series];
     }
 
     self->bin_us *= 2;
@@ -177,6 +179,17 @@ void timeline_add_writes(struct timeline *self, int64_t first_us, int64_t last_u
     }
 
     *(lost ? &self->lost : &self->acknowledged) += count;
+}
+
+void timeline_add_app(struct timeline *self, enum app_series series, int64_t t_us, uint32_t count) {
+    t_us = time_min(time_max(t_us, 0), TRACE_TIME_MAX_US);
+    while (t_us / self->bin_us >= TIMELINE_BINS)
+        widen_bins(self);
+
+    if (self->app[SERIES_SUCCESSES] + self->app[SERIES_ERRORS] == 0 || t_us < self->app_from_us)
+        self->app_from_us = t_us;
+    self->bin[t_us / self->bin_us].app[series] += count;
+    self->app[series] += count;
 }
 
 /* ---- close-ups ---- */

@@ -831,6 +831,7 @@ static struct system *new_system(const struct trace_header *header,
     startup_init(&self->startup, &self->host, &self->actions, &self->workload,
                  self->has_work ? &self->service : NULL);
     self->startup.application.jobs = &self->app_jobs;
+    self->startup.application.flows = &self->network.app_flows;
     return self;
 }
 

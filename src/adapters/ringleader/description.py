@@ -22,7 +22,14 @@ _WIDTH = 100
 _MOST_PORTS = 16  # in the line `# ports:`
 _LONGEST_FAILOVER_S = 3600
 _UPGRADE_ACTIONS = ("upgrade", "downgrade")
-_PROXY_ADVICE = "A program that knows one host needs a proxy (--set kinds=D=proxy)."
+_SESSIONS_ADVICE = (
+    "Add `on-marked-down shutdown-sessions` to the servers in haproxy.cfg, so that HAProxy closes "
+    "their connections when a check fails."
+)
+_PROXY_ADVICE = (
+    "It only ever contacted this address: if it cannot be given several, it needs a proxy "
+    "(--set kinds=D=proxy)."
+)
 
 _SUBCLASS = '''#!/usr/bin/env python3
 """ringleader survey -- ./THIS-FILE"""
@@ -215,7 +222,9 @@ def _head_lines(system: System) -> Iterator[tuple[str, object]]:
     for case, advice in dataclasses.asdict(system.remedies).items():
         yield f"remedy {case.replace('_', '-')}", advice
     if system.proxy:
-        yield "remedy no-proxy", _PROXY_ADVICE
+        yield "remedy app-one-address", _PROXY_ADVICE
+    if system.user_proxy and not all(one.closes_sessions for one in system.user_proxy.configs):
+        yield "remedy proxy-sessions", _SESSIONS_ADVICE
 
     for name, value in system.variables().items():
         yield "variables", f"{name}={_quote(value)}"

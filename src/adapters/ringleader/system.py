@@ -72,8 +72,10 @@ class Remedies:
     lost_on_restart: str = ""  # writes were lost although no other node took over
     split_brain: str = ""
     downtime: str = ""  # the dashboard shows each `setting` in it during a failover
-    app_waits: str = ""  # the application's connection waits on a node
-    app_errors: str = ""  # the application keeps printing an error
+    app_blocked: str = ""  # one connection got no answer for most of the outage
+    # The next two apply only if no pooler or proxy is between the application and the nodes.
+    app_old_primary: str = ""  # it kept using a node that no longer leads; "" if any node serves
+    app_silent_node: str = ""  # it kept reconnecting to a node that does not answer, and no other
 
 
 class System(ABC):
@@ -119,7 +121,8 @@ class System(ABC):
 
     # Its processes.
     cost: Cost | None = None  # None: that of a small program
-    ports: Mapping[int, str] = {}  # the protocol of each, or a name for its packets
+    # The protocol of each, or a name for its packets. Applications connect to the first.
+    ports: Mapping[int, str] = {}
     server_pattern = ""  # a part of the server's command line, for `crash-server`
     manager_pattern = ""  # likewise of the process that decides on failovers
     stop_signal = "SIGTERM"  # or SIGINT, for `stop-server`

@@ -22,29 +22,13 @@ enum { IP_BYTES = 20, IP_LENGTH = 2, IP_FRAGMENT = 6, IP_TIME_TO_LIVE = 8, IP_PR
 enum { IP_CHECKSUM = 10, IP_SOURCE = 12, IP_DESTINATION = 16, PROTOCOL_TCP = 6 };
 enum { TCP_BYTES = 20, TCP_DESTINATION = 2, TCP_SEQUENCE = 4, TCP_ACKNOWLEDGED = 8 };
 enum { TCP_HEADER_WORDS = 12, TCP_FLAGS = 13, TCP_CHECKSUM = 16 };
-enum { FLAG_FIN = 1, FLAG_SYN = 2, FLAG_RST = 4, FLAG_ACK = 16 };
 
 /* A node's Ethernet address is these bytes and its number + 1. */
 static const uint8_t address_prefix[] = { 2, 0, 0, 0, 0 };
 
-struct end {
-    uint8_t node;
-    uint32_t address;
-    uint16_t port;
-    uint32_t expects; /* the sequence number */
-    bool has_closed;  /* it has sent FIN */
-    bool is_gone;     /* with its node's life */
-};
-
 struct connection {
-    struct end end[2];
+    struct tcp_end end[2];
     bool is_reset;
-};
-
-struct segment {
-    struct end from, to;
-    uint32_t sequence;
-    uint8_t flags;
 };
 
 /* ---- frames ---- */
@@ -61,13 +45,12 @@ static void put_number(uint8_t *at, int bytes, uint32_t number) {
         at[i] = (uint8_t)number;
 }
 
-/* Returns false if the frame is no TCP segment for another node. */
-static bool read_segment(uint8_t from, const uint8_t *frame, size_t length, struct segment *out) {
+bool segment_read(uint8_t from, const uint8_t *frame, size_t length, struct segment *out) {
     if (length < ETHERNET_BYTES + IP_BYTES || get_number(frame + ETHERNET_TYPE, 2) != TYPE_IPV4)
         return false;
 
     const uint8_t to = (uint8_t)(frame[sizeof address_prefix] - 1);
-    if (memcmp(frame, address_prefix, sizeof address_prefix) != 0 || to >= NODES_MAX || to == from)
+    if (memcmp(frame, address_prefix, sizeof address_prefix) != 0 || to == from)
         return false;
 
     const uint8_t *ip = frame + ETHERNET_BYTES;
@@ -88,8 +71,13 @@ static bool read_segment(uint8_t from, const uint8_t *frame, size_t length, stru
                 .port = (uint16_t)get_number(tcp + TCP_DESTINATION, 2) },
         .sequence = get_number(tcp + TCP_SEQUENCE, 4),
         .flags = tcp[TCP_FLAGS],
+        .has_data = length > ETHERNET_BYTES + ip_bytes + 4 * (size_t)(tcp[TCP_HEADER_WORDS] >> 4),
     };
     return true;
+}
+
+static bool read_for_node(uint8_t from, const uint8_t *frame, size_t length, struct segment *out) {
+    return segment_read(from, frame, length, out) && out->to.node < NODES_MAX;
 }
 
 /* Returns the Internet checksum of an even number of bytes, with `sum` for what else it covers. */
@@ -108,7 +96,8 @@ static void put_ethernet_address(uint8_t *at, uint8_t node) {
 
 /* Hands `to` an RST that seems to come from `from`.  It acknowledges what `from` expects, for
  * without that an end which has only sent its SYN would ignore it. */
-static void send_reset(struct connections *self, const struct end *from, const struct end *to) {
+static void send_reset(struct connections *self, const struct tcp_end *from,
+                       const struct tcp_end *to) {
     uint8_t frame[ETHERNET_BYTES + IP_BYTES + TCP_BYTES] = { 0 };
     uint8_t *ip = frame + ETHERNET_BYTES, *tcp = ip + IP_BYTES;
     put_ethernet_address(frame, to->node);
@@ -143,14 +132,14 @@ static struct link_connections *link_of(struct connections *self, uint8_t one, u
     return one < other ? &self->link[one][other] : &self->link[other][one];
 }
 
-static bool is_same_end(const struct end *a, const struct end *b) {
+static bool is_same_end(const struct tcp_end *a, const struct tcp_end *b) {
     return a->node == b->node && a->address == b->address && a->port == b->port;
 }
 
 /* Returns the connection that a segment belongs to, or NULL. */
 static struct connection *find(const struct link_connections *link, const struct segment *segment) {
     for (size_t i = link->count; i-- > 0;) {
-        const struct end *end = link->connection[i].end;
+        const struct tcp_end *end = link->connection[i].end;
         if ((is_same_end(&end[0], &segment->from) && is_same_end(&end[1], &segment->to)) ||
             (is_same_end(&end[1], &segment->from) && is_same_end(&end[0], &segment->to)))
             return &link->connection[i];
@@ -181,7 +170,7 @@ static void drop(struct link_connections *link, struct connection *connection) {
 
 /* Is there no end left that a reset would be news to? */
 static bool is_over(const struct connection *connection) {
-    const struct end *end = connection->end;
+    const struct tcp_end *end = connection->end;
     return (end[0].has_closed || end[0].is_gone) && (end[1].has_closed || end[1].is_gone);
 }
 
@@ -202,7 +191,7 @@ static void open_connection(struct connections *self, const struct segment *answ
 
 bool connections_pass(struct connections *self, uint8_t from, const uint8_t *frame, size_t length) {
     struct segment segment;
-    if (!read_segment(from, frame, length, &segment))
+    if (!read_for_node(from, frame, length, &segment))
         return true;
 
     struct link_connections *link = link_of(self, from, segment.to.node);
@@ -218,7 +207,7 @@ bool connections_pass(struct connections *self, uint8_t from, const uint8_t *fra
         return false;
     }
 
-    struct end *sender = &connection->end[connection->end[1].node == from];
+    struct tcp_end *sender = &connection->end[connection->end[1].node == from];
     sender->expects = segment.from.expects;
     sender->has_closed |= (segment.flags & FLAG_FIN) != 0;
     if ((segment.flags & FLAG_RST) != 0 || is_over(connection))
@@ -251,7 +240,7 @@ void connections_free(struct connections *self) {
 void connections_reject(struct connections *self, uint8_t from, const uint8_t *frame,
                         size_t length) {
     struct segment segment;
-    if (!read_segment(from, frame, length, &segment) || (segment.flags & FLAG_RST) != 0)
+    if (!read_for_node(from, frame, length, &segment) || (segment.flags & FLAG_RST) != 0)
         return;
 
     segment.to.expects = segment.sequence + ((segment.flags & FLAG_SYN) != 0);
@@ -266,7 +255,7 @@ size_t connections_reset(struct connections *self, uint8_t one, uint8_t other) {
 
     for (size_t i = 0; i < link->count; i++) {
         struct connection *connection = &link->connection[i];
-        const struct end *end = connection->end;
+        const struct tcp_end *end = connection->end;
         if (connection->is_reset)
             continue;
 

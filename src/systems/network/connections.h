@@ -9,6 +9,28 @@
 #include "core/base/node.h"
 #include "core/trace/command.h"
 
+enum { FLAG_FIN = 1, FLAG_SYN = 2, FLAG_RST = 4, FLAG_ACK = 16 };
+
+struct tcp_end {
+    uint8_t node; /* or SANDBOX_OUTSIDE, or SANDBOX_APP */
+    uint32_t address;
+    uint16_t port;
+    uint32_t expects; /* the sequence number */
+    bool has_closed;  /* it has sent FIN */
+    bool is_gone;     /* with its node's life */
+};
+
+struct segment {
+    struct tcp_end from, to;
+    uint32_t sequence;
+    uint8_t flags;
+    bool has_data;
+};
+
+/* Parses a frame that `from` has sent.  Returns false if it is no TCP segment for another sandbox.
+ */
+bool segment_read(uint8_t from, const uint8_t *frame, size_t length, struct segment *out);
+
 struct connection;
 
 /* It begins all zero, but for `hand`. */

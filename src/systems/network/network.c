@@ -27,16 +27,23 @@
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/impact.h"
 #include "systems/subject/trace/packet_rules.h"
+#include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
+
+/* Shows app_flows a frame as its client sees it: when the client sends it, or when it arrives. */
+static void observe(struct network *self, uint8_t client, struct ethernet_frame frame) {
+    app_flows_take(&self->app_flows, client, frame.data, frame.length, self->host->sim.ring.now_us);
+}
 
 /* Hands a member the segment with which a firewall on its link resets a connection. */
 static void hand_reset(struct connections *connections, uint8_t to, const uint8_t *frame,
                        size_t length) {
-    const struct network *self =
+    struct network *self =
         (struct network *)((char *)connections - offsetof(struct network, connections));
     const uint8_t id = to == SANDBOX_APP       ? OUTSIDE_APP
                        : to == SANDBOX_OUTSIDE ? CLIENT_OUTSIDE
                                                : to;
+    observe(self, to, (struct ethernet_frame){ frame, length });
     sandbox_write_frame(self->interface[id].packets, (struct ethernet_frame){ frame, length });
 }
 
@@ -53,6 +60,13 @@ void network_init(struct network *self, struct host *host, struct impact_counter
 enum err network_name_ports(struct network *self, const char *ports, struct err_info *info) {
     if (!traffic_init(&self->traffic, ports))
         return err_describe(info, ERR_USAGE, "ports: `%s`; expected PORT=WORD ...", ports);
+
+    const struct trace_header *header = &self->host->header;
+    const uint16_t port = self->traffic.ports[0].number;
+    const uint16_t proxy_port = system_setup(header)->assignment.proxy_port;
+    if (system_setup(header)->has_app)
+        app_flows_init(&self->app_flows, port, header->programs.kinds.declared[KIND_PROXY],
+                       proxy_port != 0 ? proxy_port : port);
     return ERR_NONE;
 }
 
@@ -70,6 +84,7 @@ void network_detach(struct network *self, uint8_t id) {
     close(self->interface[id].packets);
     self->interface[id] = (struct network_interface){ .packets = -1 };
     connections_forget(&self->connections, id);
+    app_flows_forget(&self->app_flows, id);
 }
 
 int network_socket(const struct network *self, uint8_t id) {
@@ -102,10 +117,13 @@ static void send_to_outside(struct network *self, uint8_t from, uint8_t to,
         !sandbox_is_for(frame.data, address_of_outside(to)))
         return;
 
-    if (firewall_judge(&self->firewall, from, CLIENT_OUTSIDE, frame) == FIREWALL_PASSES)
-        sandbox_write_frame(self->interface[to].packets, frame);
-    else
+    if (firewall_judge(&self->firewall, from, CLIENT_OUTSIDE, frame) != FIREWALL_PASSES) {
         impact_counter_add(self->impacts, from, IMPACT_PACKETS_DROPPED, 1);
+        return;
+    }
+
+    observe(self, address_of_outside(to), frame);
+    sandbox_write_frame(self->interface[to].packets, frame);
 }
 
 /* The other way round.  A member that is paused gets the frame, too, and its kernel's answers wait
@@ -163,6 +181,7 @@ bool network_forward(struct network *self, uint8_t from, struct node_set apart) 
     if (!connections_pass(&self->connections, from, frame.data, frame.length))
         return true;
 
+    observe(self, from, frame);
     send_to_outside(self, from, CLIENT_OUTSIDE, frame);
     send_to_outside(self, from, OUTSIDE_APP, frame);
     for (uint8_t to = 0; to < self->nodes; to++) {
@@ -181,6 +200,7 @@ bool network_forward_outside(struct network *self, uint8_t from) {
     if (!sandbox_read_frame(self->interface[from].packets, buffer, &frame))
         return false;
 
+    observe(self, address_of_outside(from), frame);
     for (uint8_t to = 0; to < self->nodes; to++)
         send_from_outside(self, from, to, frame);
     return true;
@@ -188,8 +208,9 @@ bool network_forward_outside(struct network *self, uint8_t from) {
 
 void network_deliver(struct network *self, uint8_t id, const struct frame *frame) {
     const struct body *body = frame->body;
-    sandbox_write_frame(self->interface[id].packets,
-                        (struct ethernet_frame){ body->ethernet_frame, body->length });
+    const struct ethernet_frame arrived = { body->ethernet_frame, body->length };
+    observe(self, id, arrived);
+    sandbox_write_frame(self->interface[id].packets, arrived);
 }
 
 /* ---- faults ---- */

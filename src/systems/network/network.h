@@ -12,6 +12,7 @@
 #include "core/ring/frame.h"
 #include "core/trace/command.h"
 #include "runtime/program/host.h"
+#include "systems/network/app_flows.h"
 #include "systems/network/connections.h"
 #include "systems/network/firewall.h"
 #include "systems/network/outside.h"
@@ -32,6 +33,7 @@ struct network {
     struct network_interface interface[SANDBOXES_MAX];
     struct traffic_namer traffic;
     struct connections connections;
+    struct app_flows app_flows;
     struct firewall firewall;
     struct outside outside;
 };
@@ -39,7 +41,8 @@ struct network {
 /* Sets up a zeroed network without any sandbox. */
 void network_init(struct network *self, struct host *host, struct impact_counter *impacts);
 
-/* Takes the names of ports, as traffic_init() does, before the first frame.  ERR_USAGE. */
+/* Takes the names of ports, as traffic_init() does, before the first frame.  An application is
+ * taken to use the first of them.  ERR_USAGE. */
 enum err network_name_ports(struct network *self, const char *ports, struct err_info *info);
 
 /* Closes all sockets, once no other thread is left. */

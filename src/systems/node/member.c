@@ -19,7 +19,8 @@
  * there are patterns for its work.
  *
  * The sandbox of the user's application has no jobs.  It runs the application's processes
- * (app_processes.h), perhaps with requests beside them (requests.h).
+ * (app_processes.h), perhaps with requests beside them (requests.h).  It reports `waits` and
+ * `answered`, too, and `intermediary NAME` for a pooler among them.
  */
 #include "systems/node/member.h"
 
@@ -44,6 +45,7 @@
 #include "runtime/threads/sys.h"
 #include "systems/clock/member_clock.h"
 #include "systems/disk/disk.h"
+#include "systems/network/intermediary.h"
 #include "systems/network/unanswered.h"
 #include "systems/node/components.h"
 #include "systems/node/fence_socket.h"
@@ -124,6 +126,7 @@ struct member_process {
     /* Only for the application, which has `unanswered`, too. */
     struct app_processes app;
     struct requests requests;
+    struct intermediary intermediary;
 };
 
 /* What is watched: each job, where the service stands for its disk's listener, then our stdin, and
@@ -773,6 +776,8 @@ static _Noreturn void serve_app(struct member_process *self) {
 
         requests_serve(&self->requests, self->now_us);
         report_unanswered(self);
+        if (intermediary_look(&self->intermediary, self->now_us, self->requests.command[0] != '\0'))
+            inside_report("intermediary ", self->intermediary.name);
         if (!app_processes_serve(&self->app, self->now_us))
             (void)sys_poll(fds, watched, 1000 * TICK_US);
     }

@@ -11,6 +11,7 @@
 #include "core/trace/event.h"
 #include "core/trace/kinds.h"
 #include "runtime/program/last_words.h"
+#include "systems/network/app_flows.h"
 #include "systems/node/query.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/app_baseline.h"
@@ -77,12 +78,10 @@ static void emit_status(struct application *self, int64_t clock_us) {
     struct event event = event_of(self, SYSTEM_EVENT_APP_STATUS, 0, clock_us);
     struct system_event *own = system_event(&event);
     struct app_status *status = app_status(&event);
-    int64_t served_us = 0;
 
     /* What the application prints says more than the failure of a request. */
     for (uint8_t i = 0; i < APP_SOURCES; i++) {
         const char *line = repeats_find(&self->source[i].errors, clock_us);
-        served_us = time_max(served_us, self->source[i].served.last_us);
         if (line[0] != '\0' && !last_words_names_error(status->error) &&
             (status->error[0] == '\0' || i != APP_REQUESTS)) {
             text_copy(status->error, sizeof status->error, line);
@@ -90,10 +89,15 @@ static void emit_status(struct application *self, int64_t clock_us) {
         }
     }
 
-    /* One that gives up each try with an error does not lack a timeout. */
-    const bool retries =
-        status->error[0] != '\0' && clock_us - self->awaited_since_us < (clock_us - served_us) / 2;
-    own->server = retries ? NODE_NONE : self->awaited;
+    app_flows_summarize(self->flows, event.t_us, app_baseline_max_gap_us(&self->baseline),
+                        &status->connections);
+    if (self->awaited != NODE_NONE) {
+        const int64_t blocked_ms = time_max(clock_us - self->awaited_since_us, 0) / US_PER_MS;
+        status->connections.blocked = set_of(self->awaited);
+        status->connections.blocked_ms = (uint32_t)time_min(blocked_ms, UINT32_MAX);
+    }
+
+    text_copy(event.own_name, sizeof event.own_name, self->intermediary);
     text_copy(status->oldest_job, sizeof status->oldest_job, job_history_oldest_open(self->jobs));
     ring_emit(ring_of(self), &event);
 }
@@ -217,6 +221,8 @@ void application_take_line(struct application *self, const char *line, bool is_r
         on_waits(self, rest);
     else if (text_equal(line, "answered"))
         self->awaited = NODE_NONE;
+    else if (text_starts(line, "intermediary "))
+        text_copy(self->intermediary, sizeof self->intermediary, rest);
     else if (text_starts(line, "warning "))
         ring_note(ring_of(self), NOTE_WARNING, text_temp("your application %s", rest));
 }

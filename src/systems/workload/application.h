@@ -10,7 +10,9 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "runtime/program/host.h"
+#include "systems/network/app_flows.h"
 #include "systems/subject/trace/app_baseline.h"
+#include "systems/subject/trace/app_connections.h"
 #include "systems/subject/trace/events.h"
 #include "systems/workload/job_history.h"
 #include "systems/workload/repeats.h"
@@ -38,10 +40,11 @@ struct application_source {
     char last_line[APP_LINE_BYTES];
 };
 
-/* It begins all zero, but for the first two. */
+/* It begins all zero, but for the first three. */
 struct application {
-    struct host *host; /* borrowed, as is the next */
+    struct host *host; /* borrowed, as are the next two */
     struct job_history *jobs;
+    const struct app_flows *flows;
     enum application_stage stage;
     uint8_t entry;                            /* the node to which {host} and localhost lead */
     int64_t wanted_us, flushed_us, status_us; /* the last two as of the last such events */
@@ -52,6 +55,7 @@ struct application {
 
     uint8_t awaited; /* the node on which a connection waits, or NODE_NONE */
     int64_t awaited_since_us;
+    char intermediary[APP_PROCESS_NAME_BYTES]; /* see network/intermediary.h */
 };
 
 /* Call it while the cluster serves with this leader, but has not started.  The first call asks for

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/text.h"
+#include "core/trace/event.h"
 #include "report/run_record.h"
 #include "report/subject_report.h"
 #include "runtime/io/writer.h"
@@ -16,5 +17,5 @@ void app_report_describe(const struct ended_run *run, struct text *out);
 void app_report_describe_caveats(const struct app *app, struct text *out);
 /* Writes the same facts as the member `app`. */
 void app_report_write(const struct ended_run *run, struct writer *out);
-/* Brings its lane up to date with record->state. */
-void app_report_update_lane(struct run_record *record);
+/* Adds any event to the application's lane and charts in the timeline. */
+void app_report_record_event(struct run_record *record, const struct event *event);

@@ -13,6 +13,7 @@
 #include "core/trace/state.h"
 #include "core/trace/summary.h"
 #include "systems/subject/trace/app_baseline.h"
+#include "systems/subject/trace/app_connections.h"
 #include "systems/subject/trace/app_jobs.h"
 #include "systems/subject/trace/events.h"
 
@@ -32,10 +33,9 @@ enum app_condition {
 
 /* What was seen of the application at one moment. */
 struct app_evidence {
-    uint8_t awaited; /* the node on which a connection waits, or NODE_NONE */
-    bool awaits_old_leader;
-    char error[APP_LINE_BYTES]; /* a line that keeps coming, or ""; untrusted */
-    bool is_of_request;         /* that line is from --request */
+    struct app_connection_history connections; /* in the outage so far */
+    char error[APP_LINE_BYTES];                /* a line that keeps coming, or ""; untrusted */
+    bool is_of_request;                        /* that line is from --request */
 };
 
 /* The time from a departure from the baseline to the recovery.  All is as of the last moment at

@@ -7,6 +7,7 @@
 #include "core/base/node.h"
 #include "core/trace/event.h"
 #include "core/trace/subject.h"
+#include "systems/subject/trace/app_connections.h"
 
 enum system_event_kind {
     SYSTEM_EVENT_ACKNOWLEDGED,
@@ -78,7 +79,8 @@ extern const char *const fence_action_words[FENCE_ACTION_COUNT];
  *             SETTING: NAME=VALUE.  VERSION: such as "Redis 7.0.15".  COMPARED: why it failed.
  *             SERVER_EXIT: a line of its log.
  *             APP_EXIT CLIENT_EXIT: its last words.  APP_STATUS: a struct app_status
- *   own_name  WORK: the lock, which is what the group `lock` has matched.  ACTION: its name
+ *   own_name  WORK: the lock, which is what the group `lock` has matched.  ACTION: its name.
+ *             APP_STATUS: a pooler among its processes
  */
 struct system_event {
     union {
@@ -100,9 +102,9 @@ struct system_event {
         uint32_t impact_count;  /* IMPACT: how many, since the last such event of the node */
     };
     union {
-        struct node_set readers; /* READ: the nodes that have read; none if nothing is stored */
-        uint8_t server;          /* STALE: it answered.  APP_STATUS: it is awaited.  NODE_NONE */
-        uint8_t app_source;      /* the other APP_*: a process, or APP_REQUESTS */
+        struct node_set readers;     /* READ: the nodes that have read; none if nothing is stored */
+        uint8_t server;              /* STALE: it answered, or NODE_NONE */
+        uint8_t app_source;          /* APP_* but APP_STATUS: a process, or APP_REQUESTS */
         struct node_set finished_by; /* WORK: the copies that have finished its job before */
         uint8_t fenced_by;           /* FENCE: the node that has asked for it */
     };
@@ -142,10 +144,11 @@ _Static_assert(sizeof(struct work_line) <= EVENT_TEXT_BYTES, "it lies in own_tex
 
 enum { APP_LINE_BYTES = 160 };
 
-/* The own_text of a SYSTEM_EVENT_APP_STATUS.  Both are untrusted, and may be "". */
+/* The own_text of a SYSTEM_EVENT_APP_STATUS.  Both texts are untrusted, and may be "". */
 struct app_status {
     char error[APP_LINE_BYTES];      /* a line that keeps coming */
     char oldest_job[WORK_JOB_BYTES]; /* of those that have begun and not ended */
+    struct app_connections connections;
 };
 _Static_assert(sizeof(struct app_status) <= EVENT_TEXT_BYTES, "it lies in own_text");
 #define app_status(event)                                                                          \

@@ -23,9 +23,13 @@ enum remedy_case {
     REMEDY_LOST_ON_RESTART, /* writes were lost although no other node took over */
     REMEDY_SPLIT_BRAIN,
     REMEDY_DOWNTIME,
-    REMEDY_APP_WAITS, /* these three are whole sentences */
-    REMEDY_APP_ERRORS,
-    REMEDY_NO_PROXY, /* follows either of the two above, unless the cluster has a proxy */
+
+    /* These are whole sentences.  report/app_advice.c decides which the run has a reason for. */
+    REMEDY_APP_BLOCKED,     /* one connection of the application got no answer */
+    REMEDY_APP_OLD_PRIMARY, /* it kept using, or reconnecting to, a node that no longer leads */
+    REMEDY_APP_SILENT_NODE, /* it kept reconnecting to a node that does not answer */
+    REMEDY_APP_ONE_ADDRESS, /* follows either of the two above, if it never tried another address */
+    REMEDY_PROXY_SESSIONS,  /* the proxy node kept its connections to the old primary */
     REMEDY_COUNT
 };
 

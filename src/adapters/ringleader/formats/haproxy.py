@@ -213,6 +213,7 @@ class HaproxyConfig:
         self.port = self._ports(self._entry)[0]  # for clients that write
         entry_backends = [one for one in self._reached(self._entry) if one in candidates]
         self.entry_backends = [one.name for one in entry_backends]
+        self.closes_sessions = all("shutdown-sessions" in one.text for one in entry_backends)
 
         servers = self._servers(*entry_backends)
         endpoints = {(one.host, one.port) for one in servers}

@@ -20,11 +20,11 @@ SERVICE = [sys.executable, "-I", address_service.__file__]
 _SOCKET = f":{PORT:04X}"
 SERVICE_CHECK = f"/bin/grep -q {_SOCKET} /proc/net/udp"  # service_runs() as a command
 
-APP_WAITS = (
+APP_BLOCKED = (
     "A connection does not move with the address. Set timeouts for connecting and for each "
     "answer, and connect again after each failure."
 )
-APP_ERRORS = "Connect to the address in VIP, not to a node, and connect again after each failure."
+APP_OLD_PRIMARY = "Connect to the address in VIP, not to a node."
 
 
 def virtual_address(index: int) -> str:

@@ -206,10 +206,10 @@ class PostgresServers(System):
     remedies = Remedies(
         lost_on_restart="turn on `synchronous_commit` [synchronous_commit=off]; "
         "turn on `fsync` [fsync=off]",
-        app_waits="Set tcp_user_timeout and connect_timeout. Without libpq, set the driver's "
+        app_blocked="Set tcp_user_timeout and connect_timeout. Without libpq, set the driver's "
         "timeouts for queries and for connecting.",
-        app_errors="Connect again after each failure. Of several hosts, name all with "
-        "target_session_attrs=read-write and begin with another each time.",
+        app_old_primary="Name all hosts, with target_session_attrs=read-write, and connect again "
+        "after each failure, also after a read-only error.",
     )
     superuser = "postgres"
     password = ""

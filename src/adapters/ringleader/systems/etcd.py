@@ -168,7 +168,7 @@ class Etcd(System):
     config_kinds = (YAML_FILE, VARIABLES_FILE)
     store_nodes = "1+"
     has_short_timeouts = False
-    ports = {PEER_PORT: "etcd", CLIENT_PORT: "grpc"}
+    ports = {CLIENT_PORT: "grpc", PEER_PORT: "etcd"}
     server_pattern = "etcd --name="
     driver = etcd3
     has_lookup = True
@@ -177,9 +177,10 @@ class Etcd(System):
     remedies = Remedies(
         downtime="for quicker elections, see `--election-timeout`; "
         "for fewer, see `--pre-vote` [pre-vote!=true]",
-        app_waits="Give each request a deadline, turn on gRPC's keepalive, and give the client all "
-        "endpoints. A watch should require a leader.",
-        app_errors="Give the client all endpoints, and repeat a failed request at the next one.",
+        app_blocked="Give each request a deadline, and turn on gRPC's keepalive. A watch should "
+        "require a leader.",
+        app_silent_node="Give the client all endpoints, and repeat a failed request at the next "
+        "one.",
     )
 
     spare = spare_option()

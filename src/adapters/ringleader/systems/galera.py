@@ -147,9 +147,8 @@ class Galera(MysqlCluster):
     cost = Cost(millicores=115, memory_mib=170, disk_mib=60)
     remedies = Remedies(
         downtime="to drop a silent member sooner, see `evs.suspect_timeout`",
-        app_waits="Set timeouts for connecting and for reading, and try another member after a "
-        "failure.",
-        app_errors="Connect to another member after a failure, also after error 1047.",
+        app_blocked="Set timeouts for connecting and for reading.",
+        app_silent_node="Connect to another member after a failure.",
     )
 
     program_names = ("mariadbd", "garbd")

@@ -150,8 +150,8 @@ class Keepalived(MovingAddress):
     cost = Cost(millicores=50, memory_mib=60, disk_mib=1)
     remedies = Remedies(
         downtime="for a quicker failover, see `advert_int`",
-        app_waits=address.APP_WAITS,
-        app_errors=address.APP_ERRORS,
+        app_blocked=address.APP_BLOCKED,
+        app_old_primary=address.APP_OLD_PRIMARY,
     )
 
     def __init__(self, words: Sequence[str] = ()) -> None:

@@ -176,8 +176,8 @@ class Kubernetes(System):
         split_brain="a lower `--leader-elect-renew-deadline` shortens it, but no setting prevents "
         "it",
         downtime="for a quicker failover, see `--leader-elect-lease-duration`",
-        app_waits="Give each request and each watch a timeout in the client.",
-        app_errors="Repeat a failed request, and list the objects again when a watch has expired.",
+        app_blocked="Give each request and each watch a timeout in the client.",
+        app_silent_node="Repeat a failed request at another API server.",
     )
 
     def __init__(self, words: Sequence[str] = ()) -> None:

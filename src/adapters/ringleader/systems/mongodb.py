@@ -163,10 +163,9 @@ class Mongodb(System):
         "use the write concern `w=majority` [w=] [defaultWriteConcern!=majority]; "
         "see `journal=true` [journal!=true]",
         downtime="for a quicker failover, see `electionTimeoutMillis`",
-        app_waits="Set timeoutMS or socketTimeoutMS, and name all members and the replicaSet in "
-        "the connection string.",
-        app_errors="Name all members and the replicaSet in the connection string, without "
-        "directConnection, and repeat a request that has failed.",
+        app_blocked="Set timeoutMS or socketTimeoutMS.",
+        app_old_primary="Name all members and the replicaSet in the connection string, without "
+        "directConnection.",
     )
 
     spare = spare_option()

@@ -237,9 +237,8 @@ class Mysql(MysqlCluster):
     cost = Cost(millicores=180, memory_mib=660, disk_mib=150)
     remedies = Remedies(
         downtime=f"for a quicker failover, see `{EXPEL_TIMEOUT}`",
-        app_waits="Set timeouts for connecting and for reading, and look for the primary after a "
-        "failure.",
-        app_errors="Look for the primary after a failure, also after error 1290 (read-only).",
+        app_blocked="Set timeouts for connecting and for reading.",
+        app_old_primary="Look for the primary after a failure, also after error 1290 (read-only).",
     )
 
     product = "MySQL"

@@ -183,10 +183,9 @@ class Nats(System):
     remedies = Remedies(
         lost_writes="see the stream's `num_replicas` [stream.num_replicas=1|2]; "
         "see the stream's `storage` [stream.storage!=file]",
-        app_waits="Shorten the client's ping interval, by which it notices a dead server. It is "
+        app_blocked="Shorten the client's ping interval, by which it notices a dead server. It is "
         "usually two minutes.",
-        app_errors="Shorten the client's ping interval, let it reconnect without a limit, and "
-        "publish again with the same Nats-Msg-Id after a timeout.",
+        app_silent_node="Give the client all servers.",
     )
 
     leader = Option("stream", "the group whose roles are shown", choices=("meta",))

@@ -254,8 +254,8 @@ class Pacemaker(MovingAddress):
     remedies = Remedies(
         split_brain="use fencing, with `stonith-enabled` [stonith-enabled!=true|yes|on|1]",
         downtime="for a quicker failover, see `totem.token`",
-        app_waits=address.APP_WAITS,
-        app_errors=address.APP_ERRORS,
+        app_blocked=address.APP_BLOCKED,
+        app_old_primary=address.APP_OLD_PRIMARY,
     )
 
     def __init__(self, words: Sequence[str] = ()) -> None:
@@ -287,7 +287,7 @@ class Pacemaker(MovingAddress):
             self.nodes = 2
 
         is_knet = self.corosync.get("totem.transport", "knet") == "knet"
-        self.ports = {5405: "knet" if is_knet else "totem", 5403: "qnetd", **self.ports}
+        self.ports = {**self.ports, 5405: "knet" if is_knet else "totem", 5403: "qnetd"}
         self._fit_cib(names)
         if self.cib.has_migration_threshold():
             self.procedures = {"server-crash": "cleanup"}

@@ -171,7 +171,7 @@ class RabbitMQ(System):
     program_names = ("rabbitmq-server",)
     config_kinds = (RABBITMQ_FILE,)
     proxy = Proxy(PORT)
-    ports = {25672: "erlang", PORT: "amqp", 4369: "epmd"}
+    ports = {PORT: "amqp", 25672: "erlang", 4369: "epmd"}
     server_pattern = "-s rabbit boot"
     driver = pika
     client_timeout_s = 2
@@ -179,8 +179,8 @@ class RabbitMQ(System):
     cost = Cost(millicores=225, memory_mib=130, disk_mib=1)
     remedies = Remedies(
         downtime=f"for a quicker failover, see `{POLL_INTERVAL}` and `net_ticktime`",
-        app_waits="Set a shorter heartbeat and a timeout for connecting, and give it all nodes.",
-        app_errors="Open a new connection and channel after each failure, to another node.",
+        app_blocked="Set a shorter heartbeat and a timeout for connecting.",
+        app_silent_node="Give the client all nodes, and connect to another one after a failure.",
     )
 
     metadata = Option(

@@ -148,9 +148,9 @@ class Redis(RedisServers):
     remedies = replace(
         RedisServers.remedies,
         downtime="for a quicker failover, see `down-after-milliseconds`",
-        app_waits="Set timeouts for connecting and for each answer, and ask the Sentinels for the "
-        "master after each failure. Skip a silent Sentinel without retries.",
-        app_errors="Ask the Sentinels for the master after each failure, skipping a silent one.",
+        app_blocked="Set timeouts for connecting and for each answer, also for the Sentinels.",
+        app_old_primary="Ask the Sentinels for the master after each failure, also after "
+        "READONLY.",
     )
 
     sentinel = Option(True, "whether members run a Sentinel; monitors always do")

@@ -89,10 +89,9 @@ class RedisCluster(RedisServers):
         RedisServers.remedies,
         lost_writes=f"see `cluster-node-timeout`; {RedisServers.remedies.lost_writes}",
         downtime="for a quicker failover, see `cluster-node-timeout`",
-        app_waits="Set timeouts for connecting and for each answer, and let the driver refresh its "
-        "map of slots after each failure.",
-        app_errors="Use the driver's cluster client with the addresses of several nodes, and let "
-        "it refresh its map of slots after each failure.",
+        app_blocked="Set timeouts for connecting and for each answer.",
+        app_silent_node="Use the driver's cluster client with the addresses of several nodes, and "
+        "let it refresh its map of slots after each failure.",
     )
 
     shards = Option(

@@ -284,8 +284,8 @@ class Vault(System):
     remedies = Remedies(
         downtime="for a quicker failover, see `performance_multiplier`, or the storage's "
         "`session_ttl` or `lock_timeout`",
-        app_waits="Set a timeout for each request.",
-        app_errors="Repeat failed requests. VAULT_ADDR names one host.",
+        app_blocked="Set a timeout for each request.",
+        app_silent_node="Repeat a failed request at another server: VAULT_ADDR names only one.",
     )
 
     unsealing = Option(

@@ -224,9 +224,9 @@ class ZooKeeper(System):
     config_kinds = (ZOO_FILE,)
     store_nodes = "1 3 5"
     ports = {
+        CLIENT_PORT: "client",
         ELECTION_PORT: "zookeeper-vote",
         QUORUM_PORT: "zookeeper-quorum",
-        CLIENT_PORT: "client",
     }
     server_pattern = "QuorumPeerMain"
     driver = Library("kazoo.version")
@@ -235,8 +235,8 @@ class ZooKeeper(System):
     cost = Cost(millicores=170, memory_mib=110, disk_mib=1)
     remedies = Remedies(
         downtime="for a quicker failover, see `tickTime` and `syncLimit`",
-        app_waits="Give the client all servers, and a shorter session timeout.",
-        app_errors="Give the client all servers, and open a new session when one has expired.",
+        app_blocked="Give the client a shorter session timeout.",
+        app_silent_node="Give the client all servers.",
     )
 
     spare = spare_option()

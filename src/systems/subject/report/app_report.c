@@ -4,13 +4,15 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/trace/kinds.h"
 #include "core/trace/summary.h"
 #include "report/timeline.h"
 #include "runtime/program/last_words.h"
 #include "systems/subject/judge/judge_app.h"
 #include "systems/subject/judge/properties.h"
+#include "systems/subject/report/app_advice.h"
 #include "systems/subject/trace/app_baseline.h"
+#include "systems/subject/trace/app_connections.h"
+#include "systems/subject/trace/events.h"
 #include "systems/subject/trace/job_words.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
@@ -25,42 +27,23 @@ static bool is_stuck(const struct app *app) {
     return app->has_outage && app->last.from_us == app->worst.from_us;
 }
 
-static void add_wait(const struct app *app, const struct trace_header *header, struct text *out) {
-    const struct app_evidence *seen = &app->worst.evidence;
-    text_addf(out, "%s on its connection to %s", is_stuck(app) ? "It still waits" : "It waited",
-              node_name(seen->awaited));
-
-    if (seen->awaits_old_leader)
-        text_add(out, ", the old primary");
-    else if (set_has(header->programs.kinds.declared[KIND_PROXY], seen->awaited))
-        text_add(out, ", the proxy");
-    text_add_char(out, '.');
-}
-
 static void add_reason(const struct app *app, const struct trace_header *header, struct text *out) {
     const struct app_evidence *seen = &app->worst.evidence;
-    const bool waits = seen->awaited != NODE_NONE;
-    if (!waits && seen->error[0] == '\0') {
-        text_add(out,
-                 "Why is not known: no connection was seen to wait, and no error kept coming.");
+    const bool has_symptom = app_connections_are_notable(&seen->connections);
+    if (!has_symptom && seen->error[0] == '\0') {
+        text_add(out, "The reason is unknown: no connection was blocked or led to an old primary, "
+                      "and no error recurred.");
         return;
     }
 
-    if (waits)
-        add_wait(app, header, out);
+    app_advice_add_observation(&seen->connections, header,
+                               is_stuck(app) ? TIME_NEVER : app->worst.until_us, out);
     if (seen->error[0] != '\0')
         text_addf(out,
                   seen->is_of_request ? "%sThe request %s failing with %s."
                                       : "%sIt %s printing `%s`.",
-                  waits ? " " : "", is_stuck(app) ? "keeps" : "kept", seen->error);
-
-    const char *remedy = system_setup(header)->remedy[waits ? REMEDY_APP_WAITS : REMEDY_APP_ERRORS];
-    if (remedy[0] != '\0')
-        text_addf(out, " %s", remedy);
-
-    const char *proxy = system_setup(header)->remedy[REMEDY_NO_PROXY];
-    if (proxy[0] != '\0' && set_is_empty(header->programs.kinds.declared[KIND_PROXY]))
-        text_addf(out, " %s", proxy);
+                  has_symptom ? " " : "", is_stuck(app) ? "keeps" : "kept", seen->error);
+    app_advice_add(&seen->connections, header, out);
 }
 
 static bool is_far_behind(const struct app *app) {
@@ -193,6 +176,27 @@ static void write_metrics(struct writer *out, const char *key, const struct app_
     writer_end(out);
 }
 
+static void write_connections(struct writer *out, const struct app_connection_history *seen) {
+    static const char *const symptoms[CONNECTION_NONE] = {
+        [CONNECTION_PROXY_KEEPS] = "kept_by_proxy",
+        [CONNECTION_BLOCKED] = "blocked",
+        [CONNECTION_IN_USE] = "in_use",
+        [CONNECTION_RETRIES] = "reconnecting",
+        [CONNECTION_IDLE] = "idle",
+        [CONNECTION_ALSO_RETRIES] = "also_connecting",
+    };
+    const enum connection_symptom symptom = app_connections_symptom(seen);
+    if (symptom == CONNECTION_NONE)
+        return;
+
+    writer_begin(out, "connection", '{');
+    writer_put(out, "symptom", symptoms[symptom]);
+    writer_put(out, "node", node_name(seen->finding[symptom].node));
+    writer_bool(out, "old_primary", seen->finding[symptom].is_old_primary);
+    writer_put(out, "intermediary", seen->intermediary[0] != '\0' ? seen->intermediary : NULL);
+    writer_end(out);
+}
+
 void app_report_write(const struct ended_run *run, struct writer *out) {
     static const char *const symptoms[] = {
         [APP_SYMPTOM_STOPPED] = "stopped", [APP_SYMPTOM_GAPS] = "gaps",
@@ -205,7 +209,6 @@ void app_report_write(const struct ended_run *run, struct writer *out) {
     if (!app->exists)
         return;
 
-    const bool waits = app->outage_count > 0 && seen->awaited != NODE_NONE;
     writer_begin(out, "app", '{');
     writer_bool(out, "recovered", app->condition == APP_RECOVERED);
     writer_put(out, "outages", app->outage_count);
@@ -217,20 +220,39 @@ void app_report_write(const struct ended_run *run, struct writer *out) {
         write_metrics(out, "outage", &summary->after);
     }
 
-    writer_put(out, "waits_on", waits ? node_name(seen->awaited) : NULL);
+    write_connections(out, &seen->connections);
     writer_put(out, "error", seen->error[0] != '\0' ? seen->error : NULL);
     writer_end(out);
 }
 
-void app_report_update_lane(struct run_record *record) {
+static void update_lane(struct run_record *record) {
     const struct app *app = &system_state(&record->state)->app;
     const struct app_span span = app_last_span(app);
     const struct lane_stretch outage = { span.from_us, .state = LANE_UNSERVED };
-    const struct lane_stretch served = { app->served_us, .state = LANE_SERVED };
+    const struct lane_stretch served = { app->span_count > 0 ? span.until_us : app->served_us,
+                                         .state = LANE_SERVED };
 
     /* A short gap is known only once it has ended, and a low throughput some windows later. */
     if (app->span_count > 0 && span.until_us >= app->served_us)
         timeline_set(&record->timeline, TIMELINE_APP, outage);
     if (app->served_us > 0 && !app_is_down(app))
         timeline_set(&record->timeline, TIMELINE_APP, served);
+}
+
+void app_report_record_event(struct run_record *record, const struct event *event) {
+    const struct app *app = &system_state(&record->state)->app;
+    const enum system_event_kind kind = system_event_kind(event);
+    const struct system_event *own = system_event(event);
+
+    if (kind == SYSTEM_EVENT_APP_SERVED || kind == SYSTEM_EVENT_APP_ERROR)
+        timeline_add_app(&record->timeline,
+                         kind == SYSTEM_EVENT_APP_SERVED ? SERIES_SUCCESSES : SERIES_ERRORS,
+                         time_min(own->printed_us, event->t_us), own->app_count);
+    if (kind == SYSTEM_EVENT_APP_SERVED || kind == SYSTEM_EVENT_APP_STATUS)
+        update_lane(record);
+
+    if (kind == SYSTEM_EVENT_APP_STATUS && app_is_checked(app)) {
+        const struct app_window baseline = app_baseline_total(&app->baseline);
+        record->timeline.app_baseline_per_s = app_window_throughput(&baseline);
+    }
 }

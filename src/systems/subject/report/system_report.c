@@ -269,8 +269,7 @@ static bool record_event(struct run_record *record, const struct event *event) {
         return true;
     }
 
-    if (kind == SYSTEM_EVENT_APP_SERVED || kind == SYSTEM_EVENT_APP_STATUS)
-        app_report_update_lane(record);
+    app_report_record_event(record, event);
     return sandbox_record_event(record, event);
 }
 

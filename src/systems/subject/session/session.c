@@ -25,6 +25,7 @@
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/app.h"
+#include "systems/subject/trace/app_connections.h"
 #include "systems/subject/trace/app_jobs.h"
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/setup.h"
@@ -194,6 +195,9 @@ static enum err dry_run(const struct trace_header *header, struct text *remark,
 static void describe_app_trouble(const struct app *app, int64_t now_us, struct unfinished *out) {
     const struct app_evidence *seen = &app->seen;
     struct text text = text_in(out->trouble, sizeof out->trouble);
+    struct text connection = text_local(32);
+    app_connections_add_brief(&seen->connections, &connection);
+
     int64_t left_us = app->limit_us - app->behind_us;
     if (app->max_downtime_us > 0)
         left_us = time_min(left_us, app->max_downtime_us - app->last.length_us);
@@ -204,8 +208,8 @@ static void describe_app_trouble(const struct app *app, int64_t now_us, struct u
     if (seen->error[0] != '\0')
         text_addf(&text, seen->is_of_request ? "; requests fail with %s" : "; the app prints `%s`",
                   seen->error);
-    else if (seen->awaited != NODE_NONE)
-        text_addf(&text, "; the app waits on %s", node_name(seen->awaited));
+    else if (connection.length > 0)
+        text_addf(&text, "; the app %s", connection.data);
 
     out->is_urgent = is_behind && app_is_down(app) && seen->error[0] != '\0';
 }

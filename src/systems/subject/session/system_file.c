@@ -459,9 +459,11 @@ static void take_remedies(const struct system_file *file, struct system_setup *s
         [REMEDY_LOST_ON_RESTART] = "remedy lost-on-restart",
         [REMEDY_SPLIT_BRAIN] = "remedy split-brain",
         [REMEDY_DOWNTIME] = "remedy downtime",
-        [REMEDY_APP_WAITS] = "remedy app-waits",
-        [REMEDY_APP_ERRORS] = "remedy app-errors",
-        [REMEDY_NO_PROXY] = "remedy no-proxy",
+        [REMEDY_APP_BLOCKED] = "remedy app-blocked",
+        [REMEDY_APP_OLD_PRIMARY] = "remedy app-old-primary",
+        [REMEDY_APP_SILENT_NODE] = "remedy app-silent-node",
+        [REMEDY_APP_ONE_ADDRESS] = "remedy app-one-address",
+        [REMEDY_PROXY_SESSIONS] = "remedy proxy-sessions",
     };
 
     for (enum remedy_case i = 0; i < REMEDY_COUNT; i++)

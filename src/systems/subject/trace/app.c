@@ -9,6 +9,7 @@
 #include "core/trace/busy.h"
 #include "core/trace/command.h"
 #include "systems/subject/trace/app_baseline.h"
+#include "systems/subject/trace/app_connections.h"
 #include "systems/subject/trace/app_jobs.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
@@ -44,7 +45,6 @@ void app_begin(struct state *state, const struct trace_header *header) {
         .limit_us = limit_us(header),
         .max_downtime_us = header->max_downtime_us,
         .baseline.idle_us = setup->idle_us,
-        .seen.awaited = NODE_NONE,
         .jobs.timeout_us = setup->job_timeout_us > 0 ? setup->job_timeout_us : JOB_TIMEOUT_US,
     };
     /* Otherwise `wait app settled` would end before the application's time is up. */
@@ -139,7 +139,7 @@ static void add_downtime(struct app *self, int64_t from_us, int64_t until_us) {
     until_us = time_max(until_us, from_us);
 
     if (!self->has_outage) {
-        self->last = (struct app_outage){ from_us, .evidence.awaited = NODE_NONE };
+        self->last = (struct app_outage){ .from_us = from_us };
         self->tally = (struct app_window){ .from_us = from_us };
         self->behind_us = 0;
         self->has_outage = true;
@@ -169,8 +169,9 @@ static void update_outage(struct app *self, const struct state *state, enum app_
     last->cluster_down_us = cluster_down_us(state, last->from_us, state->now_us);
 
     /* Just before an outage ends, its cause is gone already. */
-    if (self->seen.awaited != NODE_NONE || self->seen.error[0] != '\0')
+    if (self->seen.error[0] != '\0')
         last->evidence = self->seen;
+    last->evidence.connections = self->seen.connections;
 
     const bool is_worse = last->is_overdue || last->length_us >= self->worst.length_us;
     if (last->from_us == self->worst.from_us || (is_worse && !self->worst.is_overdue))
@@ -298,13 +299,24 @@ static void on_served(struct app *self, const struct state *state, int64_t serve
 }
 
 static void on_status(struct app *self, const struct state *state, const struct event *event) {
-    const uint8_t awaited = system_event(event)->server;
-    self->seen = (struct app_evidence){
-        .awaited = awaited,
-        .awaits_old_leader = set_has(self->have_led, awaited) && !state->has_many_leaders &&
-                             awaited != state->availability.failovers.leader,
-        .is_of_request = system_event(event)->is_of_request,
-    };
+    const struct app_connections *snapshot = &app_status(event)->connections;
+    struct app_connection_history *history = &self->seen.connections;
+    const struct node_set leaders =
+        state->has_many_leaders || state->availability.failovers.leader == NODE_NONE
+            ? self->have_led
+            : set_of(state->availability.failovers.leader);
+    const struct app_cluster_view cluster = { set_minus(self->have_led, leaders),
+                                              app_cluster_serves(self, event->t_us) };
+
+    /* Bad windows become an outage only once there are several. */
+    if (!self->has_outage && self->bad_count == 0)
+        *history = (struct app_connection_history){ 0 };
+    app_connections_add(history, snapshot, cluster, event->t_us);
+    text_copy(history->intermediary, sizeof history->intermediary, event->own_name);
+    app_connections_follow_up(&self->last.evidence.connections, snapshot, event->t_us);
+    app_connections_follow_up(&self->worst.evidence.connections, snapshot, event->t_us);
+
+    self->seen.is_of_request = system_event(event)->is_of_request;
     text_copy(self->seen.error, sizeof self->seen.error, app_status(event)->error);
 }
 
@@ -450,8 +462,9 @@ static void describe_status(const struct event *event, struct text *out) {
     const struct system_event *own = system_event(event);
     const char *error = app_status(event)->error;
     text_add(out, "your application is watched");
-    if (own->server != NODE_NONE)
-        text_addf(out, "; it waits on %s", node_name(own->server));
+    if (!set_is_empty(app_status(event)->connections.blocked))
+        text_addf(out, "; it waits on %s",
+                  short_names(app_status(event)->connections.blocked).data);
     if (error[0] != '\0')
         text_addf(out, "; %s: %s",
                   own->is_of_request ? "the request keeps failing" : "it keeps printing", error);

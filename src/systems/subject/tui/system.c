@@ -15,6 +15,7 @@
 #include "core/trace/summary.h"
 #include "systems/adapters.h"
 #include "systems/subject/trace/app.h"
+#include "systems/subject/trace/app_connections.h"
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
@@ -52,8 +53,11 @@ static struct bar_count count_writes(uint64_t acknowledged, uint64_t lost) {
 }
 
 static void add_app_status(const struct app_evidence *seen, struct strip *strip) {
-    if (seen->awaited != NODE_NONE)
-        strip_add(strip, 17, STYLE_BAD, "app waits on %s", node_name(seen->awaited));
+    struct text connection = text_local(32);
+    app_connections_add_brief(&seen->connections, &connection);
+
+    if (connection.length > 0)
+        strip_add(strip, 17, STYLE_BAD, "app %s", connection.data);
     else if (seen->error[0] != '\0')
         strip_add(strip, 17, STYLE_BAD, "app: %.40s", seen->error);
 }

@@ -1,0 +1,142 @@
+/* Each connection is seen from its client's side, so one to a dead node stays open until the client
+ * closes it. */
+#include "systems/network/app_flows.h"
+
+#include "core/base/time.h"
+#include "systems/network/connections.h"
+#include "systems/node/sandbox.h"
+
+#define WINDOW_MIN_US (2 * US_PER_S)
+#define HANDSHAKE_US US_PER_S /* data up to this age of a connection may be only its login */
+#define PROXY_DELAY_US (2 * US_PER_S) /* from a proxy's accept() to its own connection, at most */
+enum { SENDER_AT = 11 };              /* the last byte of the Ethernet source is the sandbox + 1 */
+
+void app_flows_init(struct app_flows *self, uint16_t port, struct node_set proxies,
+                    uint16_t proxy_port) {
+    self->proxy_port = proxy_port;
+    self->port = port;
+    self->proxies = proxies;
+}
+
+static int64_t last_data_us(const struct app_flow *flow) {
+    return time_max(flow->opened_us, time_max(flow->sent_us, flow->received_us));
+}
+
+static struct app_flow *find(struct app_flows *self, const struct tcp_end *client, uint8_t server) {
+    for (struct app_flow *flow = self->flow; flow < self->flow + self->count; flow++) {
+        if (flow->client_port == client->port && flow->client == client->node &&
+            flow->server == server)
+            return flow;
+    }
+
+    return NULL;
+}
+
+static struct app_flow *add(struct app_flows *self) {
+    if (self->count < APP_FLOWS_MAX)
+        return &self->flow[self->count++];
+
+    struct app_flow *oldest = self->flow;
+    for (struct app_flow *flow = self->flow; flow < self->flow + self->count; flow++) {
+        if (last_data_us(flow) < last_data_us(oldest))
+            oldest = flow;
+    }
+
+    return oldest;
+}
+
+static void note_address(struct app_flows *self, const struct tcp_end *server) {
+    const uint64_t address = (uint64_t)server->address << 16 | server->port;
+    if (self->first_address == 0)
+        self->first_address = address;
+    self->has_other_address |= address != self->first_address;
+}
+
+void app_flows_take(struct app_flows *self, uint8_t client, const uint8_t *frame, size_t length,
+                    int64_t now_us) {
+    struct segment segment;
+    const bool is_app = client == SANDBOX_APP;
+    if (self->port == 0 || (!is_app && !set_has(self->proxies, client)) || length <= SENDER_AT ||
+        !segment_read((uint8_t)(frame[SENDER_AT] - 1), frame, length, &segment))
+        return;
+
+    const bool is_sent = segment.from.node == client, is_syn = (segment.flags & FLAG_SYN) != 0;
+    const struct tcp_end *near = is_sent ? &segment.from : &segment.to;
+    const struct tcp_end *server = is_sent ? &segment.to : &segment.from;
+    if (is_app && is_sent && is_syn)
+        note_address(self, server);
+    if (server->node >= NODES_MAX ||
+        server->port != (set_has(self->proxies, server->node) ? self->proxy_port : self->port))
+        return;
+
+    if (is_app && is_sent && is_syn)
+        self->connected_us[server->node] = now_us;
+    if (is_app && !is_sent && segment.has_data)
+        self->received_us[server->node] = now_us;
+
+    struct app_flow *flow = find(self, near, server->node);
+    if (is_syn && !is_sent) {
+        *(flow != NULL ? flow : add(self)) =
+            (struct app_flow){ client, server->node, near->port, .opened_us = now_us };
+    } else if (flow != NULL && (segment.flags & (FLAG_FIN | FLAG_RST)) != 0) {
+        *flow = self->flow[--self->count];
+    } else if (flow != NULL) {
+        flow->awaits_ack = is_sent && (flow->awaits_ack || segment.has_data);
+        if (segment.has_data)
+            *(is_sent ? &flow->sent_us : &flow->received_us) = now_us;
+    }
+}
+
+void app_flows_forget(struct app_flows *self, uint8_t node) {
+    for (size_t i = self->count; i-- > 0;) {
+        if (self->flow[i].client == node)
+            self->flow[i] = self->flow[--self->count];
+    }
+}
+
+/* Did the proxy open this connection for one that the application still has?  It also serves our
+ * own client, and runs health checks. */
+static bool is_for_app(const struct app_flows *self, const struct app_flow *onward) {
+    for (const struct app_flow *flow = self->flow; flow < self->flow + self->count; flow++) {
+        const int64_t delay_us = onward->opened_us - flow->opened_us;
+        if (flow->client == SANDBOX_APP && flow->server == onward->client && delay_us >= 0 &&
+            delay_us <= PROXY_DELAY_US)
+            return true;
+    }
+
+    return false;
+}
+
+static void add_if(bool condition, struct node_set *set, uint8_t node) {
+    if (condition)
+        *set = set_with(*set, node);
+}
+
+void app_flows_summarize(const struct app_flows *self, int64_t now_us, int64_t usual_gap_us,
+                         struct app_connections *out) {
+    const int64_t from_us = time_max(now_us - time_max(usual_gap_us, WINDOW_MIN_US), 0);
+    out->open = out->idle = out->in_use = out->connecting = out->answering = SET_EMPTY;
+    out->kept_by_proxy = SET_EMPTY;
+    out->has_one_address = self->first_address != 0 && !self->has_other_address;
+
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        add_if(self->connected_us[node] > from_us, &out->connecting, node);
+        add_if(self->received_us[node] > from_us, &out->answering, node);
+    }
+
+    for (const struct app_flow *flow = self->flow; flow < self->flow + self->count; flow++) {
+        if (flow->opened_us > from_us)
+            continue;
+        if (flow->client != SANDBOX_APP) {
+            add_if(is_for_app(self, flow), &out->kept_by_proxy, flow->server);
+            continue;
+        }
+
+        /* A pool's spare connection, which was never used, is no sign of anything. */
+        const bool was_used = last_data_us(flow) > flow->opened_us + HANDSHAKE_US;
+        add_if(was_used, &out->open, flow->server);
+        add_if(was_used && !flow->awaits_ack && last_data_us(flow) <= from_us, &out->idle,
+               flow->server);
+        add_if(flow->sent_us > from_us && flow->received_us > from_us, &out->in_use, flow->server);
+    }
+}

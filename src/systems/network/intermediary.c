@@ -1,0 +1,140 @@
+/* Matches the sockets of /proc/net/tcp with the descriptors of each process, by their inodes. */
+#include "systems/network/intermediary.h"
+
+#include <dirent.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "runtime/program/process.h"
+
+#define LOOK_EVERY_US US_PER_S
+enum { OUTGOING_MAX = 256, LISTENERS_MAX = 32 };
+
+/* These are found even if they are reached through a Unix socket, or by --request itself. */
+static const char *const known_names[] = { "pgbouncer", "pgpool",     "pgcat",    "odyssey",
+                                           "haproxy",   "envoy",      "proxysql", "mysqlrouter",
+                                           "maxscale",  "nutcracker", "predixy",  "socat" };
+
+struct sockets {
+    unsigned long outgoing[OUTGOING_MAX]; /* the inodes of the connections to nodes */
+    size_t outgoing_count;
+    struct listener {
+        unsigned long inode, port;
+        bool is_used; /* from within the sandbox; a connection in TIME_WAIT counts */
+    } listener[LISTENERS_MAX];
+    size_t listener_count, used_port_count;
+};
+
+/* A row of /proc/net/tcp, whose fields but the last are hexadecimal. */
+struct row {
+    char address[33], port[5], peer[33], peer_port[5], state[3], inode[21];
+};
+
+static void take_socket(struct sockets *self, const struct row *row) {
+    const unsigned long inode = strtoul(row->inode, NULL, 10);
+    if (text_equal(row->state, "0A") && self->listener_count < LISTENERS_MAX)
+        self->listener[self->listener_count++] =
+            (struct listener){ inode, strtoul(row->port, NULL, 16), false };
+    else if (!text_equal(row->state, "0A") && !text_equal(row->address, row->peer) && inode != 0 &&
+             self->outgoing_count < OUTGOING_MAX)
+        self->outgoing[self->outgoing_count++] = inode;
+}
+
+static void take_local_connection(struct sockets *self, const struct row *row) {
+    if (text_equal(row->state, "0A") || !text_equal(row->address, row->peer))
+        return;
+
+    bool is_new = false;
+    for (struct listener *at = self->listener; at < self->listener + self->listener_count; at++) {
+        if (at->port == strtoul(row->port, NULL, 16) ||
+            at->port == strtoul(row->peer_port, NULL, 16)) {
+            is_new |= !at->is_used;
+            at->is_used = true;
+        }
+    }
+
+    self->used_port_count += is_new;
+}
+
+static void read_sockets(struct sockets *self, void (*take)(struct sockets *, const struct row *)) {
+    static const char *const paths[] = { "/proc/net/tcp", "/proc/net/tcp6" };
+    for (size_t i = 0; i < COUNT_OF(paths); i++) {
+        char line[256];
+        struct row row;
+        FILE *file = fopen(paths[i], "re");
+        if (file == NULL)
+            continue;
+
+        while (fgets(line, sizeof line, file) != NULL) {
+            if (sscanf(line, "%*s %32[0-9A-F]:%4s %32[0-9A-F]:%4s %2s %*s %*s %*s %*s %*s %20s",
+                       row.address, row.port, row.peer, row.peer_port, row.state, row.inode) == 6)
+                take(self, &row);
+        }
+        fclose(file);
+    }
+}
+
+static bool is_known(const char *name) {
+    for (size_t i = 0; i < COUNT_OF(known_names); i++) {
+        if (text_equal(name, known_names[i]))
+            return true;
+    }
+
+    return false;
+}
+
+static bool is_intermediary(const struct process_seen *process, const struct sockets *sockets,
+                            bool has_local_clients) {
+    bool reaches_node = false, accepts = is_known(process->name);
+    if (!accepts && !has_local_clients)
+        return false;
+
+    DIR *descriptors = opendir(text_temp("/proc/%ld/fd", (long)process->pid));
+    if (descriptors == NULL)
+        return false;
+
+    for (const struct dirent *entry; (entry = readdir(descriptors)) != NULL;) {
+        char target[40] = "";
+        if (readlinkat(dirfd(descriptors), entry->d_name, target, sizeof target - 1) < 0 ||
+            !text_starts(target, "socket:["))
+            continue;
+
+        const unsigned long inode = strtoul(target + strlen("socket:["), NULL, 10);
+        for (size_t i = 0; i < sockets->outgoing_count; i++)
+            reaches_node |= sockets->outgoing[i] == inode;
+        for (size_t i = 0; i < sockets->listener_count; i++)
+            accepts |= sockets->listener[i].is_used && sockets->listener[i].inode == inode;
+    }
+
+    closedir(descriptors);
+    return reaches_node && accepts;
+}
+
+bool intermediary_look(struct intermediary *self, int64_t now_us, bool has_request) {
+    if (self->name[0] != '\0' || now_us - self->looked_us < LOOK_EVERY_US)
+        return false;
+
+    struct sockets sockets = { .outgoing_count = 0 };
+    self->looked_us = now_us;
+    read_sockets(&sockets, take_socket);
+    if (sockets.listener_count > 0)
+        read_sockets(&sockets, take_local_connection);
+
+    DIR *proc = opendir("/proc");
+    if (proc == NULL)
+        return false;
+
+    for (struct process_seen process; self->name[0] == '\0' && process_next(proc, &process);) {
+        if (is_intermediary(&process, &sockets, sockets.used_port_count > has_request))
+            text_format(self->name, sizeof self->name, "%s", process.name);
+    }
+
+    closedir(proc);
+    return self->name[0] != '\0';
+}
