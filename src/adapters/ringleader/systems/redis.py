@@ -149,8 +149,7 @@ class Redis(RedisServers):
         RedisServers.remedies,
         downtime="for a quicker failover, see `down-after-milliseconds`",
         app_blocked="Set timeouts for connecting and for each answer, also for the Sentinels.",
-        app_old_primary="Ask the Sentinels for the master after each failure, also after "
-        "READONLY.",
+        app_old_primary="Ask the Sentinels for the master after each failure, also after READONLY.",
     )
 
     sentinel = Option(True, "whether members run a Sentinel; monitors always do")
