@@ -252,6 +252,7 @@ def test_an_idle_connection_to_the_old_primary_is_named(cli):
     row = passes(cli, "switchover", f"{app('subscriber.py --stays')} --works received")
 
     assert row["summary"]["app_downtime_us"] > 0
+    assert STAYS_SUBSCRIBED in explained(cli, row)
 
 
 def test_twin_a_subscriber_that_moves_passes(cli):
