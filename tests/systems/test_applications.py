@@ -249,10 +249,13 @@ STAYS_SUBSCRIBED = "idle connection to A, the old primary"
 
 def test_an_idle_connection_to_the_old_primary_is_named(cli):
     """Sentinel closes that connection in the end, so the application does recover."""
-    row = passes(cli, "switchover", f"{app('subscriber.py --stays')} --works received")
+    options = f"--set patience=180s {app('subscriber.py --stays')} --works received"
+    done = cli(f"survey --only switchover {options} {REDIS}")
 
-    assert row["summary"]["app_downtime_us"] > 0
-    assert STAYS_SUBSCRIBED in explained(cli, row)
+    assert done.returncode == PASS
+    assert STAYS_SUBSCRIBED in " ".join(done.stdout.split())
+    assert "your application" in done.stdout.splitlines()[-1]
+    assert "lost writes: Those of ringleader's own clients" in done.stdout
 
 
 def test_twin_a_subscriber_that_moves_passes(cli):

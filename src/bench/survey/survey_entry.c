@@ -186,7 +186,10 @@ static void describe_system(const struct campaign_run *run, struct entry *entry,
     if (is_by_app)
         entry->figure[SURVEY_FAILED_BY] = SURVEY_BY_APP;
 
-    run_explain(run, is_by_app ? &words->remedies : &words->remarks);
+    /* What holds an application up is worth knowing even if the row passes. */
+    const bool is_advice =
+        is_by_app || (entry->exit == EXIT_HOLDS && entry->summary.app.is_measured);
+    run_explain(run, is_advice ? &words->remedies : &words->remarks);
     summary_describe_mishaps(&entry->summary, "", &words->remarks);
     describe_versions(run, &words->remarks);
     describe_hidden(run, &words->remarks);

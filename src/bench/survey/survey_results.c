@@ -262,10 +262,16 @@ static void add_row_lines(const struct results *results, enum audience audience,
 
     for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
         const struct entry *entry = group.shown;
-        if (audience < FOR_VERBOSE && (entry->exit == EXIT_HOLDS || repeats_worst(results, entry)))
-            continue;
-
         struct text words = text_local(ROW_BYTES);
+        if (audience < FOR_VERBOSE &&
+            (entry->exit == EXIT_HOLDS || repeats_worst(results, entry))) {
+            if (entry->exit == EXIT_HOLDS && entry->summary.app.is_measured)
+                add_new_sentences(entry->advice, &said, &words);
+            if (words.length > 0)
+                document_add(out, BLOCK_ITEM, "%s:%s", entry->group, words.data);
+            continue;
+        }
+
         describe_failed_runs(&group, &words);
         if (needs_reason(results, entry)) {
             add_sentences(entry->reason, &words);

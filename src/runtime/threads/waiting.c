@@ -90,19 +90,21 @@ static struct terminal_extent terminal_size(void) {
 }
 
 /* Appends a line, cut to the width, and returns the number of rows that it adds below.  An error at
- * its end must not be cut off, so the part after the last "; " that fits may take a second row. */
+ * its end must not be cut off, so a line that is too long may continue after a "; ". */
 static int add_fitted(const char *line, int columns, bool may_continue, struct text *out) {
-    const size_t fits = text_fit(line, columns - 1);
-    const char *rest = NULL;
-    for (const char *at = line; may_continue && line[fits] != '\0' && at < line + fits; at++)
-        rest = text_starts(at, "; ") ? at : rest;
+    const char *end = line + text_fit(line, columns - 1);
+    const char *rest = may_continue && *end != '\0' ? strstr(line, "; ") : NULL;
+    for (const char *next; rest != NULL && (next = strstr(rest + 1, "; ")) != NULL && next <= end;)
+        rest = next;
 
-    text_add_n(out, line, rest != NULL ? (size_t)(rest - line) : fits);
+    text_add_n(out, line, (size_t)((rest != NULL && rest < end ? rest : end) - line));
     if (rest == NULL)
         return 0;
 
+    const char *row = text_temp("   %s", rest + 1);
     text_add(out, ERASE_RIGHT "\r\n");
-    return 1 + add_fitted(text_temp("   %s", rest + 1), columns, false, out);
+    text_add_n(out, row, text_fit(row, columns - 1));
+    return 1;
 }
 
 /* Appends a row for each task, and returns the number of rows.  They take at most half of the

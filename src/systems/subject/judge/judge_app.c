@@ -78,8 +78,8 @@ int64_t judge_app_open_us(const struct monitor *monitor, int64_t asked_us) {
         return TIME_PAST;
 
     /* Each change of a role, and each end of an awaited job, begins the wait for jobs again. */
-    const int64_t latest_us = time_plus(time_plus(asked_us, app->limit_us),
-                                        JOB_TIMEOUTS_MAX * app->jobs.timeout_us);
+    const int64_t latest_us =
+        time_plus(time_plus(asked_us, app->limit_us), JOB_TIMEOUTS_MAX * app->jobs.timeout_us);
     const int64_t jobs_us = time_min(app->jobs.deadline_us, latest_us);
     if (app->condition == APP_RECOVERED && app->jobs.stage == APP_JOBS_AWAITED)
         return time_plus(jobs_us, EVENTS_LAG_US);

@@ -60,6 +60,7 @@ static void describe_outage(const struct app *app, const struct ended_run *run, 
     /* Otherwise the reason of the verdict has the numbers. */
     if (run->violated != PROPERTY_A1) {
         text_add(out, is_stuck(app) ? "Your application did not recover: "
+                      : fails       ? "Your application recovered too late: "
                                     : "Your application was slow to recover: ");
         judge_app_describe_symptom(summary, out);
         text_add(out, ". ");
