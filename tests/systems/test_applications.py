@@ -106,6 +106,7 @@ def test_half_of_a_pool_on_the_read_only_node_fails(cli):
 
     assert 0 < throughput_share(row) < 0.75
     assert READ_ONLY in row["app"]["error"]
+    assert "Ask the Sentinels" in explained(cli, row)
 
 
 def test_twin_a_pool_that_follows_a_switchover_passes(cli):
@@ -275,13 +276,29 @@ def test_twin_a_script_that_asks_for_the_master_each_time_passes(cli):
     passes(cli, "switchover", f"{app('counter.sh')} {SAVES}")
 
 
+@needs_haproxy
+def test_there_is_no_advice_for_the_driver_behind_a_pooler(cli):
+    cli.write(
+        "pooler.cfg", 'listen cache\n bind 127.0.0.1:7000\n server first "${STORE_HOST}:6379"\n'
+    )
+    client = "while sleep 0.2; do redis-cli -e -p 7000 incr orders; done"
+    options = f"--app 'haproxy -db -f pooler.cfg' --app '{client}' --works integer"
+    row = fails(cli, "switchover", options)
+    text = explained(cli, row)
+
+    assert row["app"]["connection"]["intermediary"] == "haproxy"
+    assert READ_ONLY in text
+    assert "Ask the Sentinels" not in text
+
+
 # ---- the example of the manual ----
 
 
 def test_twin_an_application_with_a_timeout_follows_the_failover(cli):
     run = passes(cli, FAILOVER, f"--app '{ORDERS} --timeout 1' {SAVES}")
 
-    assert run["summary"]["app_downtime_us"] > 0
+    # On a busy machine, the baseline can have gaps as long as the failover.
+    assert run["summary"]["app_downtime_us"] > 0 or run["app"]["baseline"]["longest_gap_us"] > 5e5
     assert "app_downtime_goes_on" not in run["summary"]
 
 

@@ -308,7 +308,7 @@ static void check_with_each_cause(const struct event *about) {
 
 /* Returns how many values the member has that shares its byte with `work_kind`. */
 static unsigned variants_of(enum system_event_kind kind) {
-    if (kind == SYSTEM_EVENT_SERVED || kind == SYSTEM_EVENT_APP_UNSERVED)
+    if (kind == SYSTEM_EVENT_SERVED || kind == SYSTEM_EVENT_APP_STATUS)
         return 2; /* a bool */
     if (kind == SYSTEM_EVENT_ACTION)
         return ACTION_STAGE_COUNT;

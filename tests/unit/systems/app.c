@@ -371,7 +371,8 @@ TEST(random_arrivals_seldom_decide_the_verdict) {
     static const int gaps_ms[] = { 100, 500, 1000 };
 
     for (size_t i = 0; i < COUNT_OF(gaps_ms); i++) {
-        const struct load usual = { gaps_ms[i], true }, quarter = { 4 * gaps_ms[i], true };
+        const struct load usual = { gaps_ms[i], .is_random = true };
+        const struct load quarter = { 4 * gaps_ms[i], .is_random = true };
         int healthy[EXIT_INCONCLUSIVE + 1] = { 0 }, broken[EXIT_INCONCLUSIVE + 1] = { 0 };
         for (int run = 0; run < RUNS; run++) {
             random_state = (uint64_t)run;
