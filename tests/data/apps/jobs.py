@@ -47,7 +47,7 @@ def work():
                 cluster.say(f"ERROR {error}")
                 if options.drops:
                     (QUEUE / str(job)).unlink()
-                if late_job is None:
+                if late_job is None and len(finished) >= options.repeats:
                     late_job, due = job, time.monotonic() + options.redelivers_after
                     for again in finished[len(finished) - options.repeats :]:
                         (QUEUE / str(again)).touch()
