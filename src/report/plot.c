@@ -368,6 +368,9 @@ int plot_app_series(const struct plot *self, int columns, struct plot_series out
     enum { SUCCESSES_PER_BAR = 3, BARS_MIN = 8 };
     static const char *const names[SERIES_COUNT] = { "app ok/s", "errors/s" };
     const struct timeline *timeline = self->window.timeline;
+    if (timeline->app[SERIES_SUCCESSES] + timeline->app[SERIES_ERRORS] == 0)
+        return 0;
+
     const double baseline_per_s = timeline->app_baseline_per_s;
     int64_t bar_us = plot_bar_us(self, columns);
     while (baseline_per_s > 0 && baseline_per_s * (double)bar_us < SUCCESSES_PER_BAR * US_PER_S &&

@@ -62,7 +62,8 @@ int plot_ticks(const struct plot *self, int spacing, struct plot_tick out[PLOT_T
 /* Adds what the times on the axis are. */
 void plot_describe_axis(const struct plot *self, struct text *out);
 
-/* Returns the width of bars of writes that are at least `columns` wide. */
+/* Returns the width of bars that are at least `columns` wide.  The timeline must have counted
+ * something: that of log files has no bins. */
 int64_t plot_bar_us(const struct plot *self, int columns);
 /* Returns the rate in the bar of this width that contains t_us. */
 struct plot_rate plot_rate(const struct plot *self, int64_t bar_us, int64_t t_us);
