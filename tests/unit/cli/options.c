@@ -154,7 +154,7 @@ TEST(set_takes_several_settings_and_a_list_keeps_its_commas) {
 
 TEST(a_second_value_never_replaces_the_first) {
     STORY(parse,
-          "survey --works a --works b   => error: --works takes one value, [...]`a` and `b`\n"
+          "test --store a --store b     => error: --store takes one value, [...]`a` and `b`\n"
           "run x -n 3 --nodes=4         => error: --nodes takes one value[...]\n"
           "run x --set hop=1ms,hop=2ms  => error: --set hop takes one value[...]\n"
           "test --time 1s --time 2s     => error: --time takes one value[...]\n"
