@@ -17,7 +17,8 @@
 #include "core/base/require.h"
 #include "core/base/time.h"
 
-enum { STACK_BYTES = 512 * 1024 };
+/* A run needs about 150 KiB.  ThreadSanitizer keeps some 800 KiB of its own on each stack. */
+enum { STACK_BYTES = 2 * 1024 * 1024 };
 
 /* How far clock_pass() has moved the clock, and whether nothing else moves it. */
 static _Atomic int64_t leap_ns;
