@@ -2,6 +2,7 @@
 its corrected twin. `pytest -k twin` runs all those that must pass."""
 
 # slow: it waits for real clusters.
+# quiet: a steady load needs a share of the processor, and six clusters take one from others.
 # workers: 6
 
 import re
@@ -266,7 +267,8 @@ def test_twin_a_subscriber_that_moves_passes(cli):
 
 def test_the_progress_shows_a_recurring_error_before_the_run_ends(cli):
     options = f"--set patience=900s {app('counter.sh --pinned')} {SAVES}"
-    with cli.start(f"survey --only switchover {options} {REDIS}") as process:
+    arguments = f"survey --only switchover {options} {REDIS}"
+    with cli.start(arguments, RINGLEADER_NOTICE_AFTER="1s") as process:
         wait_for(lambda: "READONLY" in cli.read("stderr"), 300)
         assert process.poll() is None
         assert "FAIL" not in cli.read("stdout")

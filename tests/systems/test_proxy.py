@@ -5,7 +5,7 @@ from unittest import mock
 
 import pytest
 from configs import DATA, SHIPPED, configured, head_values
-from lib import USAGE, needs_haproxy
+from lib import PASS, USAGE, needs_haproxy
 from ringleader import UsageError
 
 MEMBERS = {"10.0.0.1": (), "10.0.0.2": (), "10.0.0.3": ()}
@@ -230,9 +230,9 @@ def test_haproxy_rejects_a_line_by_its_number_and_without_the_password(cli):
 def test_all_clients_reach_the_master_on_the_bound_port(cli):
     app = "while sleep 0.1; do redis-cli -p 380 set a 1 && redis-cli -u $REDIS_URL incr a; done"
     options = f"--config tests/data/proxies/sentinels.cfg --app '{app}' --works '2$'"
-    run = cli.run(f"--timeouts short {options} -- redis", "0s expect writes within 60s")
+    run = cli.run(f"{options} -- redis", "0s expect writes within 60s")
 
-    assert run["verdict"] == "pass"
+    assert run["exit"] == PASS, run["reason"]
     assert run["config"]["proxy_port"] == 380
 
 
