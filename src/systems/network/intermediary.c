@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "core/base/macros.h"
@@ -16,7 +17,7 @@
 #define LOOK_EVERY_US US_PER_S
 enum { OUTGOING_MAX = 256, LISTENERS_MAX = 32 };
 
-/* These are found even if they are reached through a Unix socket, or by --request itself. */
+/* These count by name: their connections may be Unix sockets, or too short to be seen. */
 static const char *const known_names[] = { "pgbouncer", "pgpool",     "pgcat",    "odyssey",
                                            "haproxy",   "envoy",      "proxysql", "mysqlrouter",
                                            "maxscale",  "nutcracker", "predixy",  "socat" };
@@ -89,12 +90,22 @@ static bool is_known(const char *name) {
     return false;
 }
 
+/* In a container that refuses to mount /proc, it lists the processes of the whole machine. */
+static bool is_in_sandbox(const struct process_seen *process) {
+    struct stat own, other;
+    return stat("/proc/self/ns/net", &own) == 0 &&
+           stat(text_temp("/proc/%ld/ns/net", (long)process->pid), &other) == 0 &&
+           own.st_ino == other.st_ino;
+}
+
 static bool is_intermediary(const struct process_seen *process, const struct sockets *sockets,
                             bool has_local_clients) {
-    bool reaches_node = false, accepts = is_known(process->name);
-    if (!accepts && !has_local_clients)
+    if (is_known(process->name))
+        return is_in_sandbox(process);
+    if (!has_local_clients)
         return false;
 
+    bool reaches_node = false, accepts = false;
     DIR *descriptors = opendir(text_temp("/proc/%ld/fd", (long)process->pid));
     if (descriptors == NULL)
         return false;

@@ -13,8 +13,8 @@ struct intermediary {
     char name[APP_PROCESS_NAME_BYTES]; /* "" until one is found */
 };
 
-/* Looks at /proc, at most once a second, and returns true when it first finds a process that has a
- * connection to a node and either is a well-known pooler, or accepts TCP connections from within
- * the sandbox.  has_request: --request runs, which accounts for the connections to one port.
+/* Looks at /proc, at most once a second, and returns true when it first finds a well-known pooler,
+ * or another process that has a connection to a node and accepts TCP connections from within the
+ * sandbox.  has_request: --request runs, which accounts for the connections to one port.
  * now_us is real time. */
 bool intermediary_look(struct intermediary *self, int64_t now_us, bool has_request);

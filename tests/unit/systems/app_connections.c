@@ -205,8 +205,8 @@ TEST(half_a_pool_on_the_old_primary_gets_driver_advice_unless_a_pooler_is_betwee
             request(good);
         }
         EXPECT_TEXT(report(now_us),
-                    has_pooler ? "It kept sending requests to A, the old primary. Its requests go "
-                                 "through `pgbouncer`."
+                    has_pooler ? "It kept sending requests to A, the old primary. Its requests may "
+                                 "go through `pgbouncer`."
                                : "It kept sending requests to A, the old primary. DRIVER.");
     }
 }

@@ -55,7 +55,7 @@ void app_advice_add_observation(const struct app_connection_history *seen,
     text_add_char(out, '.');
 
     if (seen->intermediary[0] != '\0')
-        text_addf(out, " Its requests go through `%s`.", seen->intermediary);
+        text_addf(out, " Its requests may go through `%s`.", seen->intermediary);
 }
 
 static void add_remedy(const char *remedy, struct text *out) {
