@@ -293,6 +293,13 @@ TEST(failing_requests_count_even_if_as_many_succeed) {
     assert_reason("its error rate rose from 0% to 50%");
 }
 
+TEST(the_error_rate_is_reported_even_if_the_gaps_have_grown) {
+    const struct load before = { .gap_ms = 200, .fails_every = 1000000 };
+    const struct load slow_half = { .gap_ms = 600, .fails_every = 2 };
+    assert_int_equal(exit_after_failover(before, slow_half, 0), EXIT_VIOLATED);
+    assert_reason("its error rate rose from 0% to 50%");
+}
+
 TEST(an_error_that_stays_within_the_tolerance_is_mentioned) {
     const struct load most = { .gap_ms = 110, .error = "worker 8: Error: read-only" };
     assert_int_equal(exit_after_failover(fast, most, 0), EXIT_HOLDS);

@@ -190,8 +190,14 @@ static void extend_gap(struct app *self, const struct state *state, int64_t unti
 
     if (last->gaps > 1 || last->symptom != APP_SYMPTOM_STOPPED)
         last->gap_us = time_max(last->gap_us, gap_us);
-    update_outage(self, state,
-                  gap_us > last->length_us * 3 / 4 ? APP_SYMPTOM_STOPPED : APP_SYMPTOM_GAPS);
+
+    /* Failed requests say more than the gaps between them. */
+    enum app_symptom symptom = APP_SYMPTOM_GAPS;
+    if (gap_us > last->length_us * 3 / 4)
+        symptom = APP_SYMPTOM_STOPPED;
+    else if (app_baseline_compare(&self->baseline, &self->tally) == APP_TOO_MANY_ERRORS)
+        symptom = APP_SYMPTOM_ERRORS;
+    update_outage(self, state, symptom);
 }
 
 /* ---- windows ---- */
