@@ -323,6 +323,14 @@ TEST(a_process_that_worked_in_the_baseline_must_work_again) {
     assert_reason("the second --app stopped working");
 }
 
+TEST(a_silent_process_is_named_even_after_a_gap) {
+    begin((struct load){ .gap_ms = 100, .has_worker = true }, 0);
+    fail_over();
+    run_for(fast, 30000);
+    assert_int_equal(finish((struct load){ .gap_ms = 1000 }), EXIT_VIOLATED);
+    assert_reason("the second --app stopped working");
+}
+
 TEST(a_fault_without_a_failover_may_slow_it_down_until_the_repair) {
     const struct load slow = { .gap_ms = 400 };
     begin(fast, 10000);

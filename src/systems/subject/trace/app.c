@@ -178,6 +178,19 @@ static void update_outage(struct app *self, const struct state *state, enum app_
         self->worst = *last;
 }
 
+/* Returns a source that worked in the baseline and has not since its time, or APP_SOURCES. */
+static uint8_t find_silent_source(const struct app *self, bool is_overdue) {
+    for (uint8_t source = 0; source < APP_SOURCES; source++) {
+        const int64_t since_us =
+            is_overdue ? self->served_us - app_baseline_max_silence_us(&self->baseline, source)
+                       : self->observed_us;
+        if (self->baseline.source[source].count > 0 && self->worked_us[source] < since_us)
+            return source;
+    }
+
+    return APP_SOURCES;
+}
+
 /* Notes that it was not served until then.  A gap counts from when the next success was due. */
 static void extend_gap(struct app *self, const struct state *state, int64_t until_us) {
     const int64_t due_us = self->served_us + app_baseline_mean_gap_us(&self->baseline);
@@ -191,29 +204,19 @@ static void extend_gap(struct app *self, const struct state *state, int64_t unti
     if (last->gaps > 1 || last->symptom != APP_SYMPTOM_STOPPED)
         last->gap_us = time_max(last->gap_us, gap_us);
 
-    /* Failed requests say more than the gaps between them. */
+    /* A silent process, or failed requests, say more than a gap that is a part of the outage. */
     enum app_symptom symptom = APP_SYMPTOM_GAPS;
     if (gap_us > last->length_us * 3 / 4)
         symptom = APP_SYMPTOM_STOPPED;
+    else if (last->symptom == APP_SYMPTOM_SILENT &&
+             find_silent_source(self, true) == last->silent_source)
+        symptom = APP_SYMPTOM_SILENT;
     else if (app_baseline_compare(&self->baseline, &self->tally) == APP_TOO_MANY_ERRORS)
         symptom = APP_SYMPTOM_ERRORS;
     update_outage(self, state, symptom);
 }
 
 /* ---- windows ---- */
-
-/* Returns a source that worked in the baseline and has not since its time, or APP_SOURCES. */
-static uint8_t find_silent_source(const struct app *self, bool is_overdue) {
-    for (uint8_t source = 0; source < APP_SOURCES; source++) {
-        const int64_t since_us =
-            is_overdue ? self->served_us - app_baseline_max_silence_us(&self->baseline, source)
-                       : self->observed_us;
-        if (self->baseline.source[source].count > 0 && self->worked_us[source] < since_us)
-            return source;
-    }
-
-    return APP_SOURCES;
-}
 
 static void set_recovered(struct app *self) {
     self->condition = APP_RECOVERED;
