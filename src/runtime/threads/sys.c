@@ -17,7 +17,7 @@
 #include "core/base/require.h"
 #include "core/base/time.h"
 
-/* A run needs about 150 KiB.  ThreadSanitizer keeps some 800 KiB of its own on each stack. */
+/* A run can need over 128 KiB.  ThreadSanitizer keeps some 800 KiB of its own on each stack. */
 enum { STACK_BYTES = 2 * 1024 * 1024 };
 
 /* How far clock_pass() has moved the clock, and whether nothing else moves it. */
