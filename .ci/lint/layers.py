@@ -19,7 +19,7 @@ MAY_USE = {
         "campaign": "core runtime report",
         "tui": "core runtime report campaign",
         "logs": "core runtime report",
-        "systems": DASHBOARD,
+        "systems": DASHBOARD + " logs",
         "bench": "core runtime report campaign systems",
         "cli": DASHBOARD + " campaign logs systems bench",
         "web": DASHBOARD + " cli",
@@ -43,7 +43,7 @@ MAY_USE = {
         "keys": "draw terminal model widgets",
         "pages": "draw terminal model widgets keys",
     },
-    "logs": {"read": "", "analyse": "read", "report": "read analyse"},
+    "logs": {"read": "", "analyse": "read", "report": "read analyse", "live": "read"},
     "bench": {
         "explore": "",
         "faults": "",

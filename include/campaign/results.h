@@ -49,6 +49,7 @@ struct entry {
     const char *reason;
     const char *remarks, *details; /* lines; the details are for -v */
     const char *story, *advice;    /* lines: what has failed and how, and what to do about it */
+    const char *quotes;            /* lines; see subject_report.quote_logs */
     const char *repeat;            /* a command */
 
     /* For programs. */

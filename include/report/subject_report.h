@@ -28,6 +28,8 @@ struct ended_run {
     enum property violated; /* the one that the reason of the verdict tells of, or PROPERTY_COUNT */
 };
 
+#define QUOTE_ADVICE_INDENT "  "
+
 struct subject_report {
     /* ---- the text of a report ---- */
 
@@ -64,6 +66,9 @@ struct subject_report {
     void (*describe_setup)(const struct ended_run *run, struct text *out);
     /* Writes lines of whole sentences that belong to the verdict, wherever that is told. */
     void (*explain)(const struct ended_run *run, struct text *out);
+    /* Writes the lines of the nodes' logs that bear on a run that has not passed, each followed by
+     * a line of advice, which begins with QUOTE_ADVICE_INDENT, if there is any. */
+    void (*quote_logs)(const struct ended_run *run, struct text *out);
     /* Appends what to change against a violation, if anything, as a clause. */
     void (*remedy)(const struct ended_run *run, enum property violated, struct text *out);
     /* Adds members to the run's object in JSON. */

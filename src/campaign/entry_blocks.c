@@ -48,6 +48,7 @@ void entry_blocks_add(struct document *document, const struct entry *entry,
         add_lines(document, entry->details);
     add_lines(document, entry->advice);
     add_lines(document, entry->story);
+    add_lines(document, entry->quotes);
 
     if (entry->exit != EXIT_HOLDS && entry->repeat[0] != '\0')
         document_add(document, BLOCK_LINES, "to repeat: %s", entry->repeat);
@@ -70,6 +71,7 @@ static void add_verdict(struct document *document, const struct entry *entry) {
     struct text line = text_local(4000);
     for (const char *at = entry->advice; results_next_line(&at, &line);)
         document_add(document, BLOCK_PARAGRAPH, "%s", line.data);
+    add_lines(document, entry->quotes);
 }
 
 static void add_repetition(struct document *document, const struct results *results,

@@ -110,6 +110,7 @@ struct entry *results_add(struct results *self, const char *name, const char *gr
                              .group = results_copy(self, group),
                              .summary = summary_unmeasured() };
     entry->reason = entry->remarks = entry->details = entry->story = entry->advice = "";
+    entry->quotes = "";
     entry->label = entry->repeat = entry->facts = entry->saved = "";
     return append(self, entry) ? entry : NULL;
 }

@@ -85,13 +85,14 @@ static void begin_suite(FILE *out, const struct results *results) {
 
 /* Says why a case has not passed. */
 static void put_problem(FILE *out, enum junit_result result, const char *reason, const char *story,
-                        const char *repeat) {
+                        const char *quotes, const char *repeat) {
     if (result == JUNIT_PASSED)
         return;
 
     print(out, "    <%s", junit_elements[result]);
     put_xml(out, " message=\"", reason, "\">");
     put_xml_lines(out, story);
+    put_xml_lines(out, quotes);
     if (repeat[0] != '\0')
         put_xml(out, "to repeat: ", repeat, "\n");
     print(out, "</%s>\n", junit_elements[result]);
@@ -127,7 +128,7 @@ static void put_output(FILE *out, const struct entry *entry) {
 static void put_case(FILE *out, const struct entry *entry) {
     put_xml(out, "  <testcase classname=\"ringleader\" name=\"", entry->name, "\"");
     end_with_time(out, time_max(entry->length_us, 0));
-    put_problem(out, result_of_entry(entry), entry->reason, entry->story,
+    put_problem(out, result_of_entry(entry), entry->reason, entry->story, entry->quotes,
                 entry->exit != EXIT_HOLDS ? entry->repeat : "");
     put_output(out, entry);
     fputs("  </testcase>\n", out);
@@ -141,7 +142,7 @@ void results_write_junit(const struct results *results, FILE *out) {
 
     if (needs_conclusion(results)) {
         fputs("  <testcase classname=\"ringleader\" name=\"conclusion\">\n", out);
-        put_problem(out, result_of_exit(results->exit), results->reason, "", "");
+        put_problem(out, result_of_exit(results->exit), results->reason, "", "", "");
         fputs("  </testcase>\n", out);
     }
 
@@ -210,6 +211,7 @@ static void put_test(FILE *out, uint64_t number, const struct entry *entry) {
     put_comments(out, "", entry->remarks);
     if (!is_ok)
         put_comments(out, "  ", entry->story);
+    put_comments(out, "  ", entry->quotes);
 }
 
 void results_write_tap(const struct results *results, FILE *out) {

@@ -146,6 +146,7 @@ static const struct saved_field told_fields[] = {
     { "remarks", SAVED_LINES, IF_SET(entry, remarks) },
     { "details", SAVED_LINES, IF_SET(entry, details) },
     { "advice", SAVED_LINES, IF_SET(entry, advice) },
+    { "quotes", SAVED_LINES, IF_SET(entry, quotes) },
     { "lines", SAVED_LINES, IF_SET(entry, story) },
     { 0 },
 };

@@ -227,6 +227,13 @@ void run_explain(const struct campaign_run *run, struct text *out) {
         report->explain(&ended, out);
 }
 
+static void quote_logs(const struct campaign_run *run, struct text *out) {
+    const struct subject_report *report = subject_report_of(run->spec.header.subject);
+    const struct ended_run ended = ended_run_of(run);
+    if (report->quote_logs != NULL && run->spec.wants_account)
+        report->quote_logs(&ended, out);
+}
+
 static void describe_advice(const struct campaign_run *run, struct text *out) {
     struct text remedy = text_local(RUN_LINE_BYTES);
     run_remedy(run, &remedy);
@@ -423,6 +430,7 @@ struct entry *run_entry_add(struct results *results, const struct campaign_run *
     entry->is_measured = !is_broken_off(result);
 
     entry->reason = words_of(results, run, describe_reason);
+    entry->quotes = words_of(results, run, quote_logs);
     run_entry_note_setup(results, run);
     results_json_add_facts(results, entry, write_facts, run);
     if (entry->is_measured) {

@@ -39,6 +39,7 @@
 #include "systems/node/config.h"
 #include "systems/node/fencing.h"
 #include "systems/node/impact_counter.h"
+#include "systems/node/log_follower.h"
 #include "systems/node/log_scanner.h"
 #include "systems/node/members.h"
 #include "systems/node/query.h"
@@ -72,6 +73,7 @@ struct system {
     struct actions actions;
     struct fencing fencing;
     struct log_scanner logs;
+    struct log_follower follower;
     struct impact_counter impacts;
     bool has_work; /* otherwise `service` is all zero */
     struct job_history app_jobs;
@@ -382,8 +384,10 @@ static int64_t work(struct system *self) {
 
     network_note_resets(&self->network);
     const int64_t search_us = log_scanner_work(&self->logs);
-    if (sim->ring.now_us >= self->tick_us)
+    if (sim->ring.now_us >= self->tick_us) {
         tick(self);
+        log_follower_poll(&self->follower);
+    }
     while (sim_next_us(sim) <= sim->ring.now_us && has_event_space(self))
         (void)sim_step(sim, sim->ring.now_us, &cluster->sink);
 
@@ -409,9 +413,11 @@ static int64_t work(struct system *self) {
         continue;
     while (has_event_space(self) && impact_counter_emit(&self->impacts, &sim->ring))
         continue;
+    while (has_event_space(self) && log_follower_emit(&self->follower))
+        continue;
 
     cluster->broken |= self->host.no_memory || self->workload.clients.no_memory ||
-                       self->network.connections.no_memory;
+                       self->network.connections.no_memory || self->follower.no_memory;
     /* Wake up at the pacer's limit, too, so that the members are frozen when it pauses. */
     const int64_t next_us = time_min(time_min(sim_next_us(sim), self->tick_us),
                                      time_min(search_us, cluster->pacer.limit_us));
@@ -472,6 +478,7 @@ static bool start(struct ring *ring, uint8_t id, struct event *event) {
     members_send_disk(&self->members, id);
     network_follow_cables(&self->network);
     actions_start(&self->actions, id);
+    log_follower_restart(&self->follower, id);
     settings_query_restart(&self->startup.settings, &self->host, id);
     on_state(self, id, ROLE_NAME_STARTING);
     service_follow_lives(&self->service);
@@ -758,6 +765,7 @@ static void close_system(struct ring *ring) {
     members_close(&self->members);
     network_close(&self->network);
     workload_close(&self->workload);
+    log_follower_close(&self->follower);
 }
 
 /* Makes the shared folder and the logs, and starts all members and the thread.  After an error
@@ -777,6 +785,8 @@ static enum err open_all(struct system *self, struct err_info *info) {
         err = members_make_shared(&self->members, info);
     if (err == ERR_NONE)
         err = members_keep_logs(&self->members, info);
+    if (err == ERR_NONE)
+        err = log_follower_open(&self->follower, &self->logs, self->members.config.name, info);
 
     for (uint8_t id = 0; err == ERR_NONE && id < self->nodes; id++)
         err = start_member(self, id, info);

@@ -32,6 +32,7 @@ class Cluster:
 class Adapter:
     comparison: str
     cannot_fail_over: Cluster  # is added to `healthy`; it must start and serve clients
+    logged_reason: str | None  # a pattern for a line that it quotes; None: the servers log none
     healthy: Cluster = Cluster()
 
 
@@ -41,54 +42,66 @@ SENTINEL = Adapter(
     LOCAL_READ,
     healthy=Cluster(ASYNCHRONOUS),
     cannot_fail_over=Cluster(settings="--quorum 3 --appendonly yes"),
+    logged_reason=None,
 )
 SHARDED = Adapter(
     LOCAL_READ,
     healthy=Cluster(ASYNCHRONOUS),
     cannot_fail_over=Cluster(settings="--cluster-replica-no-failover yes --appendonly yes"),
+    logged_reason=None,
 )
 
 TABLE = {
     "etcd": Adapter(
         LOCAL_READ,
         cannot_fail_over=TWO_NODES,
+        logged_reason="became (pre-)?candidate",
     ),
     "galera": Adapter(
         LOCAL_READ,
         cannot_fail_over=TWO_NODES,
+        logged_reason="primary = no|(?i:non.primary)",
     ),
     "keepalived": Adapter(
         ROLE_ONLY,
         cannot_fail_over=Cluster("-n 2 --set failover=10s", "advert_int=2 B:down_timer_adverts=100"),
+        logged_reason=None,
     ),
     "kubernetes": Adapter(
         ROLE_ONLY,
         cannot_fail_over=Cluster("--set failover=8s", "--leader-elect-lease-duration=10m"),
+        logged_reason=None,
     ),
     "mongodb": Adapter(
         LOCAL_READ,
         cannot_fail_over=TWO_NODES,
+        logged_reason="cannot see a majority",
     ),
     "mysql": Adapter(
         LOCAL_READ,
         cannot_fail_over=TWO_NODES,
+        logged_reason="not able to reach a majority",
     ),
     "nats": Adapter(
         LOCAL_READ,
         cannot_fail_over=Cluster(settings="stream.num_replicas=2"),
+        logged_reason="NO quorum",
     ),
     "pacemaker": Adapter(
         ROLE_ONLY,
         cannot_fail_over=Cluster("-n 2", "quorum.two_node=0"),
+        logged_reason="(?i)quorum",
     ),
     "patroni": Adapter(
         LOCAL_READ,
         healthy=Cluster(ASYNCHRONOUS),
         cannot_fail_over=TWO_NODES,
+        logged_reason="DCS|No more machines",
     ),
     "rabbitmq": Adapter(
         REPLICATION_STATUS,
         cannot_fail_over=TWO_NODES,
+        logged_reason=None,
     ),
     "redis": SENTINEL,
     "redis-cluster": SHARDED,
@@ -96,16 +109,19 @@ TABLE = {
         LOCAL_READ,
         healthy=Cluster(ASYNCHRONOUS),
         cannot_fail_over=Cluster(settings="failover=manual"),
+        logged_reason="not configured for automatic failover",
     ),
     "valkey": SENTINEL,
     "valkey-cluster": SHARDED,
     "vault": Adapter(
         REPLICATION_STATUS,
         cannot_fail_over=TWO_NODES,
+        logged_reason="Election timeout reached|[Pp]re-?vote",
     ),
     "zookeeper": Adapter(
         LOCAL_READ,
         cannot_fail_over=TWO_NODES,
+        logged_reason="Notification time out",
     ),
 }
 
@@ -211,6 +227,9 @@ def test_a_cluster_that_cannot_fail_over_fails(cli, system):
     assert row["exit"] == FAIL, row["reason"]
     assert row.phases()["baseline"] == row.phases()["fault"] == "passed"
     assert row.phases()["failover"] == "failed"
+
+    if reason := TABLE[system].logged_reason:
+        assert any(re.search(reason, quote["line"]) for quote in row["log_lines"])
 
 
 def test_a_member_that_does_not_recover_is_named(cli, system):

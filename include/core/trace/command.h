@@ -133,6 +133,7 @@ enum note_kind {
     NOTE_GAVE_UP,   /* the run stops waiting for its nodes, and the text is its result */
     NOTE_SEPARATED, /* a run that has given up cuts the links between its leaders */
     NOTE_TIME,      /* the time of day, by which the logs of the nodes are matched with the trace */
+    NOTE_UNDECIDED, /* a check has ended without evidence either way, and the run goes on */
     NOTE_KIND_COUNT
 };
 extern const struct note_info {

@@ -140,7 +140,7 @@ struct state {
     uint64_t refused;                /* writes at the shared resource */
     uint64_t broken[PROPERTY_COUNT]; /* violations, including expected ones */
     struct busy busy;
-    OWN_ROOM(40 * 1024);
+    OWN_ROOM(45 * 1024);
     /* For a state that only judges read.  It then has no flights, nor what messages tell of a
      * node: asked, answers, heard, heard_us, heartbeat_us, left_us, pre_vote_us, tried_us and
      * gave_up. */

@@ -180,11 +180,15 @@ class Server:
             status = self._run_once()
             if not self._is_stopping and not WAS_READY:
                 self._raise_refusal()
-            if self._is_stopping or not WAS_READY or not _disk_works():
+            if self._is_stopping or not WAS_READY:
                 return status
 
             was_told_to = status in (0, 128 + signal.SIGKILL, 128 + signal.SIGTERM)
             reason = "" if was_told_to else fatal_line(attempt(_log_since, log_offset) or "")
+            if not _disk_works():
+                log(reason)  # ringleader quotes the last line of a node that has ended
+                return status
+
             write_lines(_EXIT_FILE, [f"exited status={status} {reason}"])
             log(f"The server has exited with {status}.")
             _EXITED.set()

@@ -15,6 +15,7 @@
 #include "report/repeat.h"
 #include "report/run_record.h"
 #include "report/sections.h"
+#include "report/subject_report.h"
 #include "systems/subject/scenario/faults.h"
 
 #define OUTAGE_MIN_US (100 * US_PER_MS) /* a smaller difference does not show in the table */
@@ -255,6 +256,13 @@ static bool repeats_worst(const struct results *results, const struct entry *ent
            !text_equal(entry->group, worst->group);
 }
 
+/* Does the row get a verdict of its own, with the application's diagnosis or log lines below? */
+static bool has_own_verdict(const struct results *results, const struct entry *entry) {
+    return entry->figure[SURVEY_FAILED_BY] == SURVEY_BY_APP ||
+           (entry->quotes[0] != '\0' && entry->cause != CAUSE_INTERRUPTED &&
+            !repeats_worst(results, entry));
+}
+
 static void add_row_lines(const struct results *results, enum audience audience,
                           struct document *out) {
     struct text said = text_local(SAID_BYTES);
@@ -273,7 +281,7 @@ static void add_row_lines(const struct results *results, enum audience audience,
         }
 
         describe_failed_runs(&group, &words);
-        if (needs_reason(results, entry)) {
+        if (needs_reason(results, entry) && !has_own_verdict(results, entry)) {
             add_sentences(entry->reason, &words);
             text_addf(&said, "\n%s", entry->reason);
         }
@@ -294,16 +302,29 @@ static void add_row_lines(const struct results *results, enum audience audience,
     }
 }
 
-/* Gives each row in which the application has failed its own verdict, with the reason below. */
-static void add_app_failures(const struct results *results, struct document *out) {
+/* Adds these verdicts.  Advice that a row above has given is not repeated. */
+static void add_own_verdicts(const struct results *results, struct document *out) {
+    struct text said = text_local(SAID_BYTES), line = text_local(ROW_BYTES);
     for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
         const struct entry *entry = group.shown;
-        if (entry->figure[SURVEY_FAILED_BY] != SURVEY_BY_APP)
+        if (!has_own_verdict(results, entry))
             continue;
 
-        document_add_toned(out, BLOCK_RESULT, TONE_BAD, "%s\t%s: %s", entry_verdict_word(entry),
-                           entry->group, entry->reason);
-        document_add_text(out, BLOCK_LINES, TONE_PLAIN, entry->advice);
+        document_add_toned(out, BLOCK_RESULT, sections_verdict_tone(entry->exit), "%s\t%s: %s",
+                           entry_verdict_word(entry), entry->group, entry->reason);
+        struct text lines = text_local(SAID_BYTES);
+        if (entry->figure[SURVEY_FAILED_BY] == SURVEY_BY_APP)
+            text_add(&lines, entry->advice);
+
+        for (const char *at = entry->quotes; results_next_line(&at, &line);) {
+            const bool is_advice = text_starts(line.data, QUOTE_ADVICE_INDENT);
+            if (is_advice && strstr(said.data, line.data) != NULL)
+                continue;
+
+            text_add(&said, is_advice ? line.data : "");
+            text_addf(&lines, "%s\n", line.data);
+        }
+        document_add_text(out, BLOCK_LINES, TONE_PLAIN, lines.data);
     }
 }
 
@@ -339,7 +360,7 @@ static void add_notes(const struct results *results, enum audience audience, str
         document_add(out, BLOCK_ITEM, "%s", note.data);
     entry_blocks_add_setup(out, results);
 
-    add_app_failures(results, out);
+    add_own_verdicts(results, out);
 }
 
 /* ---- the whole ---- */

@@ -9,6 +9,7 @@
 #include "bench/survey/survey_row.h"
 #include "campaign/run.h"
 #include "core/base/text.h"
+#include "core/trace/command.h"
 #include "core/trace/state.h"
 #include "runtime/session/session.h"
 #include "systems/subject/trace/action.h"
@@ -63,16 +64,21 @@ static void choose_link(struct survey_observer *self, struct run *run) {
     self->row->link = links.link[index];
 }
 
-/* A phase becomes an expectation in the trace, so that `explain` reaches the same verdict. */
+/* A phase becomes an expectation or a note in the trace, so that `explain` reaches the same verdict
+ * and quotes the same log lines. */
 static void report_phase(const struct survey_row *row, enum survey_phase which, struct run *run) {
     const struct phase_evidence *phase = &row->phase[which];
-    if ((phase->result != PHASE_PASSED && phase->result != PHASE_FAILED) ||
-        phase->gap == GAP_SAFETY || phase->gap == GAP_APP)
+    if (phase->result < PHASE_PASSED)
         return;
 
     struct text evidence = text_local(EVENT_TEXT_BYTES);
     evidence_describe_labelled(row, which, &evidence);
-    run_add_expectation(run, evidence.data, phase->result == PHASE_PASSED);
+    if (phase->result == PHASE_INCONCLUSIVE) {
+        const struct command note = command_note(NOTE_UNDECIDED, evidence.data);
+        run_submit(run, &note);
+    } else if (phase->gap != GAP_SAFETY && phase->gap != GAP_APP) {
+        run_add_expectation(run, evidence.data, phase->result == PHASE_PASSED);
+    }
 }
 
 static void end_row(struct survey_observer *self, struct run *run) {

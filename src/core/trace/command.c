@@ -28,7 +28,7 @@ static const char *const who_words[] = { WHO_WORDS(X) };
 const struct note_info note_info[] = {
     [NOTE_REMARK] = { "remark", "note " },       [NOTE_WARNING] = { "warning", "warning: " },
     [NOTE_GAVE_UP] = { "gave_up", "gave up: " }, [NOTE_SEPARATED] = { "separated", "note " },
-    [NOTE_TIME] = { "time", "note " },
+    [NOTE_TIME] = { "time", "note " },           [NOTE_UNDECIDED] = { "undecided", "note " },
 };
 
 /* What may follow the names. */

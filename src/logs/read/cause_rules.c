@@ -87,6 +87,7 @@ static enum err read_says(const struct block_line *self) {
     self->file->next_line.least_us = 0;
     self->file->next_line.least_times = 0;
     self->file->next_line.least_term = 0;
+    self->file->next_line.means_unreachable = self->cause->means_unreachable;
     return ERR_NONE;
 }
 
@@ -155,6 +156,16 @@ static enum err read_advice(const struct block_line *self) {
     return self->cause->advice != NULL ? ERR_NONE : ERR_NO_MEMORY;
 }
 
+/* It applies to the `says` above it, or to the whole block if there is none yet. */
+static enum err read_means(const struct block_line *self) {
+    if (!text_equal(self->value, "unreachable"))
+        return refuse(self, "expected `unreachable`");
+
+    self->file->next_line.means_unreachable = true;
+    self->cause->means_unreachable |= self->file->next_line.says == NULL;
+    return ERR_NONE;
+}
+
 static enum err read_play(const struct block_line *self) {
     self->cause->play = self->value;
     return ERR_NONE;
@@ -164,8 +175,10 @@ static const struct keyword {
     const char *word;
     enum err (*read)(const struct block_line *self);
 } keywords[] = {
-    { "line", read_own_line },           { "says", read_says }, { "advice", read_advice },
-    { "shared-line", read_shared_line }, { "play", read_play }, { "least", read_least },
+    { "line", read_own_line }, { "says", read_says },
+    { "advice", read_advice }, { "shared-line", read_shared_line },
+    { "play", read_play },     { "least", read_least },
+    { "means", read_means },
 };
 
 static struct slice first_word(struct slice line) {

@@ -155,6 +155,10 @@ enum err matcher_add_rules(struct matcher *self, const char *path, struct slice 
     return err;
 }
 
+const struct rule_file *matcher_last_rules(const struct matcher *self) {
+    return self->sets.data[self->sets.count - 1].file;
+}
+
 /* ---- compiling ------------------------------------------------------------------------------- */
 
 /* Parses the pattern of a rule, which rules_read() has found valid. */

@@ -42,6 +42,9 @@ bool matcher_has_failed(const struct matcher *self);
 /* It grows as rules are added, and lives as long as the matcher. */
 const struct vocabulary *matcher_vocabulary(const struct matcher *self);
 
+/* The rules that were added last, which live as long as the matcher.  There must be some. */
+const struct rule_file *matcher_last_rules(const struct matcher *self);
+
 /* Do some rules answer to this name? */
 bool matcher_knows(const struct matcher *self, const char *system);
 

@@ -80,9 +80,10 @@ extern const char *const cause_kind_words[CAUSE_KIND_COUNT];
 struct log_cause {
     const char *name;
     enum cause_kind kind;
-    int line;           /* in its file, from 1 */
-    const char *advice; /* what to look at or set */
-    const char *play;   /* the command that plays it */
+    int line;               /* in its file, from 1 */
+    bool means_unreachable; /* all its rules do */
+    const char *advice;     /* what to look at or set */
+    const char *play;       /* the command that plays it */
 };
 
 struct log_rule {
@@ -98,10 +99,11 @@ struct log_rule {
 
     /* Only with the meaning CAUSE. */
     const struct log_cause *cause;
-    const char *says;     /* its sentence, with fields */
-    int64_t least_us;     /* a line with a shorter duration does not match */
-    uint32_t least_times; /* fewer lines are not told */
-    uint32_t least_term;  /* a line with a lower {term} is left to the rules below */
+    const char *says;       /* its sentence, with fields */
+    int64_t least_us;       /* a line with a shorter duration does not match */
+    bool means_unreachable; /* it says no more than that a peer does not answer */
+    uint32_t least_times;   /* fewer lines are not told */
+    uint32_t least_term;    /* a line with a lower {term} is left to the rules below */
 };
 
 /* `= leads WORD`: what it takes to act as the leader. */

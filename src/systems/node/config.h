@@ -11,6 +11,7 @@
 enum { SYSTEM_PATH_BYTES = 16384, SYSTEM_VARIABLES_BYTES = 4096, CONFIG_FILES_BYTES = 2048 };
 
 struct system_config {
+    char name[NAME_BYTES];                          /* of a built-in system, or "" */
     char command[JOB_COUNT][PROGRAM_COMMAND_BYTES]; /* for a shell; "": there is no client */
     char ports[200];                                /* as traffic_init() takes them */
     char path[SYSTEM_PATH_BYTES];                   /* the members' PATH */

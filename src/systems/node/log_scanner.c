@@ -16,6 +16,7 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
+#include "logs/read/secrets.h"
 #include "runtime/program/host.h"
 #include "runtime/program/process.h"
 #include "runtime/program/redact.h"
@@ -43,27 +44,32 @@ static void add_log(struct node_logs *logs, const char *path) {
         memcpy(logs->log[logs->count++].path, path, strlen(path) + 1);
 }
 
-/* Adds the logs that a node has begun since the last call.  The first is always its output. */
-static void find_logs(struct log_scanner *self, uint8_t node) {
-    const char *folder = system_setup(&self->host->header)->log_folder;
-    struct text output = text_local(LOG_PATH_BYTES);
-    if (self->node[node].count == 0) {
+void log_scanner_find_files(struct log_scanner *self) {
+    const struct trace_header *header = &self->host->header;
+    for (uint8_t node = 0; node < header->elect.nodes; node++) {
+        if (self->node[node].count > 0)
+            continue;
+
+        struct text output = text_local(LOG_PATH_BYTES);
         process_log(&self->host->node[node].process, &output);
         add_log(&self->node[node], output.data);
     }
 
+    const char *folder = system_setup(header)->log_folder;
     DIR *entries = folder[0] != '\0' ? opendir(folder) : NULL;
     if (entries == NULL)
         return;
 
     for (const struct dirent *entry; (entry = readdir(entries)) != NULL;) {
-        char path[LOG_PATH_BYTES];
-        if (fnmatch(text_temp("%s.*.log", header_name(&self->host->header, node).data),
-                    entry->d_name, 0) != 0)
-            continue;
+        for (uint8_t node = 0; node < header->elect.nodes; node++) {
+            if (fnmatch(text_temp("%s.*.log", header_name(header, node).data), entry->d_name, 0) !=
+                0)
+                continue;
 
-        snprintf(path, sizeof path, "%s/%s", folder, entry->d_name);
-        add_log(&self->node[node], path);
+            char path[LOG_PATH_BYTES];
+            snprintf(path, sizeof path, "%s/%s", folder, entry->d_name);
+            add_log(&self->node[node], path);
+        }
     }
 
     closedir(entries);
@@ -72,9 +78,8 @@ static void find_logs(struct log_scanner *self, uint8_t node) {
 /* Notes how long all logs are now. */
 static void mark(struct log_scanner *self, bool is_start) {
     self->may_resume = false;
+    log_scanner_find_files(self);
     for (uint8_t node = 0; node < self->host->header.elect.nodes; node++) {
-        find_logs(self, node);
-
         for (int i = 0; i < self->node[node].count; i++) {
             struct scanned_log *log = &self->node[node].log[i];
             struct stat status;
@@ -94,6 +99,8 @@ void log_scanner_trimmed(struct log_scanner *self, uint8_t node) {
     output->start_offset = 0;
     output->command_offset = 0;
     output->next_offset = 0;
+    output->followed_offset = 0;
+    output->is_within_line = false;
     self->node[node].has_gap = true;
 }
 
@@ -178,7 +185,6 @@ static enum search_result scan(struct scanned_log *log, const char *sought, stru
 static enum search_result scan_node(struct log_scanner *self, uint8_t node, struct text *line) {
     struct node_logs *logs = &self->node[node];
     bool has_more = false;
-    find_logs(self, node);
 
     for (int i = 0; i < logs->count; i++) {
         const enum search_result result =
@@ -202,6 +208,7 @@ static void answer(struct log_scanner *self, enum search_result result, uint8_t 
     system_event_make(&event, ring->now_us, SYSTEM_EVENT_SEARCHED, node);
     system_event(&event)->search_result = (uint8_t)result;
     text_copy(event.own_text, sizeof event.own_text, line);
+    secrets_hide(event.own_text);
     ring_emit(ring, &event);
     self->is_searching = false;
 }
@@ -209,6 +216,7 @@ static void answer(struct log_scanner *self, enum search_result result, uint8_t 
 static void look(struct log_scanner *self, int64_t now_us) {
     uint8_t with_gap = NODE_NONE;
     bool has_more = false;
+    log_scanner_find_files(self);
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (!set_has(self->search.who, node))

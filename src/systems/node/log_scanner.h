@@ -1,9 +1,8 @@
 /* Carries out `search-log` (systems/subject/trace/log_search.h) on the files into which the nodes
  * log.
  *
- * A node's logs are its output, and each file NODE.*.log in the folder for logs.  They are read
- * only during a search; otherwise just their lengths are noted.  All calls need the cluster's lock.
- */
+ * A node's logs are its output, and each file NODE.*.log in the folder for logs.  log_follower.h
+ * shares the list of these.  All calls need the cluster's lock. */
 #pragma once
 
 #include <stdbool.h>
@@ -20,9 +19,11 @@ enum { NODE_LOGS_MAX = 8, LOG_PATH_BYTES = 2048 };
 /* The offsets are in bytes. */
 struct scanned_log {
     char path[LOG_PATH_BYTES];
-    int64_t start_offset;   /* its length when the cluster had started */
-    int64_t command_offset; /* its length at the last command */
-    int64_t next_offset;    /* where the search goes on */
+    int64_t start_offset;    /* its length when the cluster had started */
+    int64_t command_offset;  /* its length at the last command */
+    int64_t next_offset;     /* where the search goes on */
+    int64_t followed_offset; /* where the follower goes on */
+    bool is_within_line;     /* that is not the beginning of a line */
 };
 
 struct log_scanner {
@@ -38,6 +39,8 @@ struct log_scanner {
     } node[NODES_MAX];
 };
 
+/* Adds the files that the nodes have begun since the last call.  A node's first is its output. */
+void log_scanner_find_files(struct log_scanner *self);
 /* Call when the cluster has started.  What was logged before is never found. */
 void log_scanner_start(struct log_scanner *self);
 /* Call with each command, before it takes effect. */

@@ -32,6 +32,7 @@
 #include "systems/node/environment.h"
 #include "systems/node/member.h"
 #include "systems/node/sandbox.h"
+#include "systems/node/state_line.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
@@ -270,6 +271,12 @@ enum err members_take_exit(struct members *self, uint8_t id, bool is_starting,
         ring_note(&self->host->sim.ring, NOTE_REMARK,
                   text_temp("%s exited while its disk was %s", node_name(id),
                             is_full ? "full" : "failing"));
+    if (no_disk && !self->told[id].stopping) {
+        struct text error = text_local(EVENT_TEXT_BYTES);
+        process_last_words(&host->node[id].process, &error);
+        state_line_emit_exit(host, id, (uint8_t)process_shell_status(host->node[id].process.status),
+                             error.data);
+    }
     if (no_disk || self->told[id].stopping) {
         host_kill(host, id);
         return ERR_NONE;

@@ -11,6 +11,7 @@
 #include "core/ring/ring.h"
 #include "core/trace/term.h"
 #include "core/trace/voters.h"
+#include "logs/read/secrets.h"
 #include "runtime/program/host.h"
 #include "runtime/program/node_protocol.h"
 #include "systems/node/query.h"
@@ -59,11 +60,12 @@ static bool parse_exit(const char *line, struct state_line *out) {
     return true;
 }
 
-static void emit_exit(struct host *host, uint8_t id, const struct state_line *line) {
+void state_line_emit_exit(struct host *host, uint8_t id, uint8_t status, const char *error) {
     struct event event;
     system_event_make(&event, host->sim.ring.now_us, SYSTEM_EVENT_SERVER_EXIT, id);
-    system_event(&event)->exit_status = line->exit_status;
-    text_copy(event.own_text, sizeof event.own_text, line->exit_reason);
+    system_event(&event)->exit_status = status;
+    text_copy(event.own_text, sizeof event.own_text, error);
+    secrets_hide(event.own_text);
     ring_emit(&host->sim.ring, &event);
 }
 
@@ -125,7 +127,7 @@ bool state_line_report(struct host *host, uint8_t id, const struct state_line *l
         state.fields |= STATE_HAS_VOTERS;
 
     if (line->has_exit_status && !text_equal(node->reported.role, ROLE_NAME_EXITED))
-        emit_exit(host, id, line);
+        state_line_emit_exit(host, id, line->exit_status, line->exit_reason);
     host_state(host, id, &state);
     return line->leads != led || is_starting != was_starting;
 }

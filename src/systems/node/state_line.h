@@ -37,3 +37,7 @@ bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
  * had a LEADER.  Returns true if the member has begun or ceased to lead or to start. */
 bool state_line_report(struct host *host, uint8_t id, const struct state_line *line,
                        bool names_leaders);
+
+/* Emits a SYSTEM_EVENT_SERVER_EXIT.  `error` is a line of the log without the known secrets, or "".
+ */
+void state_line_emit_exit(struct host *host, uint8_t id, uint8_t status, const char *error);

@@ -7,6 +7,7 @@
 #include "core/base/node.h"
 #include "core/trace/event.h"
 #include "core/trace/subject.h"
+#include "logs/live/line_matcher.h"
 #include "systems/subject/trace/app_connections.h"
 
 enum system_event_kind {
@@ -28,6 +29,7 @@ enum system_event_kind {
     SYSTEM_EVENT_SERVER,
     SYSTEM_EVENT_FENCE,
     SYSTEM_EVENT_SEARCHED,
+    SYSTEM_EVENT_LOG,
     SYSTEM_EVENT_SETTING,
     SYSTEM_EVENT_VERSION,
     SYSTEM_EVENT_WORK,
@@ -77,10 +79,10 @@ extern const char *const fence_action_words[FENCE_ACTION_COUNT];
  *             EXIT ACTION
  *             MANAGER SERVER: its last words, or the reason.  SEARCHED: the line that was found.
  *             SETTING: NAME=VALUE.  VERSION: such as "Redis 7.0.15".  COMPARED: why it failed.
- *             SERVER_EXIT: a line of its log.
+ *             SERVER_EXIT: a line of its log.  LOG: a struct logged_line.
  *             APP_EXIT CLIENT_EXIT: its last words.  APP_STATUS: a struct app_status
  *   own_name  WORK: the lock, which is what the group `lock` has matched.  ACTION: its name.
- *             APP_STATUS: a pooler among its processes
+ *             APP_STATUS: a pooler among its processes.  LOG: the file of rules that matched
  */
 struct system_event {
     union {
@@ -91,6 +93,9 @@ struct system_event {
         struct {
             uint32_t missing_count, extra_count; /* COMPARED: against the leader's write_count */
         };
+        struct {
+            uint32_t line_key, min_lines; /* LOG: as in struct line_match */
+        };
     };
     union {
         uint32_t write_count;   /* ACKNOWLEDGED LOST LACKS SERVED REPEATED: how many writes */
@@ -99,6 +104,7 @@ struct system_event {
         uint32_t process_count; /* MANAGER SERVER: how many were killed or paused */
         uint32_t app_count;     /* APP_SERVED APP_ERROR: how many, up to printed_us */
         uint32_t job_number;    /* APP_JOB: among those that have begun, from 1; else 0 */
+        uint32_t line_count;    /* LOG: how many such lines, of which this is the first */
         uint32_t impact_count;  /* IMPACT: how many, since the last such event of the node */
     };
     union {
@@ -106,6 +112,7 @@ struct system_event {
         uint8_t server;              /* STALE: it answered, or NODE_NONE */
         uint8_t app_source;          /* APP_* but APP_STATUS: a process, or APP_REQUESTS */
         struct node_set finished_by; /* WORK: the copies that have finished its job before */
+        uint8_t peer;                /* LOG: the node that the line is about, or NODE_NONE */
         uint8_t fenced_by;           /* FENCE: the node that has asked for it */
     };
     union {
@@ -116,6 +123,7 @@ struct system_event {
         uint8_t exit_status;       /* EXIT and *_EXIT: as a shell reports it */
         uint8_t comparison_result; /* COMPARED: enum comparison_result */
         uint8_t search_result;     /* SEARCHED: enum search_result */
+        uint8_t match_class;       /* LOG: enum match_class */
         uint8_t setting_source;    /* SETTING: enum setting_source */
         uint8_t action_stage;      /* ACTION: enum action_stage */
         uint8_t fence_action;      /* FENCE: enum fence_action */
@@ -153,6 +161,15 @@ struct app_status {
 _Static_assert(sizeof(struct app_status) <= EVENT_TEXT_BYTES, "it lies in own_text");
 #define app_status(event)                                                                          \
     ((__typeof__(OWN_POINTER(struct app_status, (event)->own)))(event)->own_text)
+
+/* The own_text of a SYSTEM_EVENT_LOG, as in struct line_match. */
+struct logged_line {
+    char text[MATCHED_TEXT_BYTES];
+    char problem[PROBLEM_NAME_BYTES];
+};
+_Static_assert(sizeof(struct logged_line) <= EVENT_TEXT_BYTES, "it lies in own_text");
+#define logged_line(event)                                                                         \
+    ((__typeof__(OWN_POINTER(struct logged_line, (event)->own)))(event)->own_text)
 
 /* Returns which of these an event of such a run is. */
 static inline enum system_event_kind system_event_kind(const struct event *event) {

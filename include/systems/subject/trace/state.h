@@ -13,6 +13,7 @@
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/jobs.h"
+#include "systems/subject/trace/log_quotes.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/packet_rules.h"
 #include "systems/subject/trace/setup.h"
@@ -49,6 +50,7 @@ struct system_state {
     struct health health;
     struct stale_reads stale;
     struct log_search log_search;
+    struct log_quotes quotes;
     struct server_settings settings;
     struct last_call last_call;
     struct app app;
@@ -73,6 +75,8 @@ int64_t state_deadline_us(const struct state *state);
 
 /* The nodes in which an action runs. */
 struct node_set state_acting(const struct state *state);
+/* Is a SYSTEM_EVENT_SERVER_EXIT no more than the effect of a fault or an action? */
+bool state_exit_is_commanded(const struct state *state, const struct event *event);
 /* The longest time since from_us in which the clients of a real system could not write. */
 struct outage state_write_outage(const struct state *state, int64_t from_us, int64_t now_us);
 

@@ -22,6 +22,7 @@
 #include "report/timeline.h"
 #include "runtime/io/writer.h"
 #include "systems/subject/judge/properties.h"
+#include "systems/subject/report/quote_report.h"
 #include "systems/subject/report/sandbox_report.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/trace/client_summary.h"
@@ -338,6 +339,7 @@ void service_report_write_work(const struct ended_run *run, struct writer *out) 
 
 static void write_result(const struct ended_run *run, struct writer *out) {
     sandbox_write_setup(run, out);
+    quote_report_write(run, out);
     service_report_write_work(run, out);
 }
 
@@ -355,6 +357,7 @@ const struct subject_report service_report = {
     .record_event = record_event,
     .describe_result = describe_result,
     .explain = explain,
+    .quote_logs = quote_report_describe,
     .write_result = write_result,
     .omits_role_outages = true,
 };

@@ -24,6 +24,7 @@
 #include "runtime/io/writer.h"
 #include "systems/subject/judge/properties.h"
 #include "systems/subject/report/app_report.h"
+#include "systems/subject/report/quote_report.h"
 #include "systems/subject/report/sandbox_report.h"
 #include "systems/subject/report/service_report.h"
 #include "systems/subject/session/settings.h"
@@ -388,6 +389,7 @@ static void write_result(const struct ended_run *run, struct writer *out) {
     const struct system_state *state = run->own_state;
     app_report_write(run, out);
     sandbox_write_setup(run, out);
+    quote_report_write(run, out);
     if (state->has_work)
         service_report_write_work(run, out);
     if (!system_setup(run->header)->has_clients)
@@ -415,6 +417,7 @@ const struct subject_report system_report = {
     .record_event = record_event,
     .describe_result = describe_result,
     .explain = explain,
+    .quote_logs = quote_report_describe,
     .remedy = remedy,
     .write_result = write_result,
 };

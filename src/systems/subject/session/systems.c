@@ -581,6 +581,7 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
 
     system_file_add_path(&file, &path);
     err = system_access_configure(&file, header, &config, info);
+    text_copy(config.name, sizeof config.name, file.builtin != NULL ? file.builtin->name : "");
 
     /* The line "# ports: 6379=redis 7000=gossip" gives the protocol, or a name, for the packets
      * of each port. */

@@ -144,8 +144,7 @@ static bool narrate_system_event(struct narration_sink *sink, const struct state
 
     /* Only the first exit of a server is printed, and none that a command has caused. */
     if (kind == SYSTEM_EVENT_SERVER_EXIT && !sink->is_verbose && event->node < NODES_MAX)
-        return health_of(before, event->node)->exits > 0 ||
-               set_has(set_or(before->partly_down, state_acting(before)), event->node);
+        return health_of(before, event->node)->exits > 0 || state_exit_is_commanded(before, event);
 
     /* Of a client that keeps exiting, only the first exit is told. */
     if (kind == SYSTEM_EVENT_CLIENT_EXIT && !sink->is_verbose) {

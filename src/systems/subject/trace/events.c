@@ -14,6 +14,7 @@
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/impact.h"
+#include "systems/subject/trace/log_quotes.h"
 #include "systems/subject/trace/log_search.h"
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/work.h"
@@ -77,6 +78,7 @@ union event_layout {
         union {
             struct work_line line;
             struct app_status status;
+            struct logged_line logged;
         };
     };
 };
@@ -189,7 +191,7 @@ const struct event_info system_events[] = {
     },
     [SYSTEM_EVENT_SERVER_EXIT] = {
         .name = "server_exit",
-        .help = "a server exited while its node stayed up",
+        .help = "a server exited by itself; its node stays up unless its disk has failed",
         .fields = FIELDS(NODE,
                          RANGE("status", ours.exit_status, 0, UINT8_MAX, ALWAYS),
                          FIELD("line", TEXT, event.own_text, SET)),
@@ -261,6 +263,21 @@ const struct event_info system_events[] = {
                          WORD("result", ours.search_result, search_results, , ALWAYS),
                          FIELD("line", TEXT, event.own_text, SET)),
         .describe = log_search_describe_event,
+    },
+    [SYSTEM_EVENT_LOG] = {
+        .name = "log",
+        .traits = IS_ROUTINE,
+        .help = "a line of a node's log that a rule matches, or else one of its last lines",
+        .fields = FIELDS(NODE,
+                         FIELD("line", TEXT, logged.text, ALWAYS),
+                         NUMBER("count", ours.line_count, ALWAYS),
+                         WORD("match", ours.match_class, match_class_names, , SET),
+                         FIELD("rules", TEXT, event.own_name, SET),
+                         FIELD("problem", TEXT, logged.problem, SET),
+                         FIELD("peer", NODE_OR_NULL, ours.peer, ALWAYS),
+                         NUMBER("key", ours.line_key, SET),
+                         NUMBER("min_count", ours.min_lines, SET)),
+        .describe = log_quotes_describe_event,
     },
     [SYSTEM_EVENT_SETTING] = {
         .name = "setting",

@@ -193,6 +193,7 @@ static void adjust_failover(struct state *state) {
 
 static void fold_system(struct state *state, const struct event *event) {
     struct system_state *own = system_state(state);
+    log_quotes_fold(state, event);
     writes_event(&own->writes, event);
     health_fold(state, event);
     app_fold(state, event);
@@ -309,6 +310,12 @@ struct node_set state_acting(const struct state *state) {
             found = set_with(found, i);
     }
     return found;
+}
+
+bool state_exit_is_commanded(const struct state *state, const struct event *event) {
+    /* A server that was told to end has no error; see Server.run() of the adapters. */
+    return set_has(state->partly_down, event->node) ||
+           (set_has(state_acting(state), event->node) && event->own_text[0] == '\0');
 }
 
 struct outage state_write_outage(const struct state *state, int64_t from_us, int64_t now_us) {

@@ -1,0 +1,283 @@
+/* Chooses, among the matches of all systems' rules, the one that says most about a line. */
+#include "logs/live/line_matcher.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/error.h"
+#include "core/base/hash.h"
+#include "core/base/text.h"
+#include "logs/read/fact.h"
+#include "logs/read/line.h"
+#include "logs/read/list.h"
+#include "logs/read/load.h"
+#include "logs/read/matcher.h"
+#include "logs/read/rules.h"
+#include "logs/read/slice.h"
+#include "logs/read/string_pool.h"
+
+enum {
+    NAMES_BYTES_MAX = 1 << 16, /* the names of earlier lines are freed beyond this */
+    LEAD_IN_BYTES_MAX = 48,    /* of a message are quoted before its match */
+};
+
+/* How the rules of one file are used. */
+struct rule_use {
+    const struct rule_file *file;
+    enum { USE_NOTHING, USE_PROBLEMS, USE_ALL } extent;
+    uint64_t own_lines; /* matched so far, without those that other programs write as well */
+};
+
+struct line_matcher {
+    struct matcher *matcher;
+    struct line_buffers buffers;
+    struct pool names;
+    bool knows_system;
+    LIST(struct rule_use) uses;
+};
+
+/* The best match of the current line. */
+struct candidate {
+    enum match_class class;
+    const struct rule_use *use;
+    struct fact fact;
+    struct slice part;
+};
+
+/* ---- the rules ---- */
+
+static bool add_rules(struct line_matcher *self) {
+    struct err_info info;
+    for (int i = 0; i < log_rule_count; i++) {
+        const struct slice text = { log_rules[i].bytes, log_rules[i].length };
+        if (matcher_add_rules(self->matcher, log_rules[i].name, text, &info) != ERR_NONE ||
+            !list_add(&self->uses, (struct rule_use){ .file = matcher_last_rules(self->matcher) }))
+            return false;
+    }
+
+    return matcher_compile(self->matcher);
+}
+
+/* Uses the rules of the system, and the problems of whatever runs in it or beneath it. */
+static void select_rules(struct line_matcher *self, const char *name) {
+    LIST_EACH (struct rule_use, own, &self->uses) {
+        const struct log_system *system = &own->file->system;
+        if (name[0] == '\0' || !rules_answer_to(system, name))
+            continue;
+
+        self->knows_system = true;
+        own->extent = USE_ALL;
+        LIST_EACH (struct rule_use, use, &self->uses) {
+            const struct log_system *other = &use->file->system;
+            if (use->extent == USE_NOTHING &&
+                (other->is_common || rules_among(other, system->relies_on) ||
+                 rules_among(other, system->borrows)))
+                use->extent = USE_PROBLEMS;
+        }
+    }
+}
+
+struct line_matcher *line_matcher_open(const char *system) {
+    struct line_matcher *self = calloc(1, sizeof *self);
+    if (self == NULL)
+        return NULL;
+
+    self->matcher = matcher_open();
+    if (self->matcher == NULL || !add_rules(self)) {
+        line_matcher_close(self);
+        return NULL;
+    }
+
+    select_rules(self, system);
+    return self;
+}
+
+void line_matcher_close(struct line_matcher *self) {
+    if (self == NULL)
+        return;
+
+    matcher_close(self->matcher);
+    pool_free(&self->names);
+    list_free(&self->uses);
+    free(self);
+}
+
+const char *line_matcher_advice(const struct line_matcher *self, const char *rules,
+                                const char *problem) {
+    LIST_EACH (const struct rule_use, use, &self->uses) {
+        if (!text_equal(use->file->system.name, rules))
+            continue;
+
+        LIST_EACH (const struct log_rule, rule, &use->file->rules) {
+            if (rule->cause != NULL && text_equal(rule->cause->name, problem))
+                return rule->cause->advice;
+        }
+    }
+
+    return "";
+}
+
+/* ---- choosing a match ---- */
+
+static enum match_class class_of(const struct log_rule *rule) {
+    if (rule->cause == NULL)
+        return (rule->means & (MEANS_ROLE | MEANS_WHO_LEADS | MEANS_NO_LEADER | MEANS(START) |
+                               MEANS(STOP) | MEANS(CRASHED))) != 0
+                   ? MATCH_EVENT
+                   : MATCH_NONE;
+    if (rule->means_unreachable)
+        return MATCH_UNREACHABLE;
+
+    const enum cause_kind kind = rule->cause->kind;
+    return kind == CAUSE_OBSTACLE  ? MATCH_OBSTACLE
+           : kind == CAUSE_FAULT   ? MATCH_CAUSE
+           : kind == CAUSE_SYMPTOM ? MATCH_SYMPTOM
+                                   : MATCH_EVENT;
+}
+
+static struct rule_use *use_of(struct line_matcher *self, const struct log_rule *rule) {
+    struct rule_use *use = self->uses.data;
+    while (&use->file->system != rule->system)
+        use++;
+    return use;
+}
+
+static bool applies(const struct line_matcher *self, const struct rule_use *use,
+                    const struct log_rule *rule) {
+    if (!self->knows_system)
+        return use->own_lines > 0 || rule->system->is_common;
+    return use->extent == USE_ALL || (use->extent == USE_PROBLEMS && rule->cause != NULL);
+}
+
+static bool outranks(const struct candidate *a, const struct candidate *b) {
+    if (b->class == MATCH_NONE)
+        return a->class != MATCH_NONE;
+
+    const bool is_problem = a->class >= MATCH_UNREACHABLE;
+    if (is_problem != (b->class >= MATCH_UNREACHABLE))
+        return is_problem;
+    if (a->class == MATCH_NONE || a->use->extent != b->use->extent)
+        return a->class != MATCH_NONE && a->use->extent > b->use->extent;
+    return a->use->own_lines > b->use->own_lines;
+}
+
+/* Returns false if memory runs out. */
+static bool find_best(struct line_matcher *self, struct slice text, struct candidate *best) {
+    matcher_begin(self->matcher, text, false);
+
+    for (const struct slice *part; (part = matcher_next(self->matcher)) != NULL;) {
+        struct candidate next = { .part = *part };
+        if (!matcher_fact(self->matcher, &self->names, &next.fact))
+            return false;
+
+        const struct log_rule *rule = next.fact.rule;
+        struct rule_use *use = use_of(self, rule);
+        next.class = class_of(rule);
+        next.use = use;
+        use->own_lines += next.class != MATCH_NONE && !rule->is_shared;
+        if (applies(self, use, rule) && outranks(&next, best))
+            *best = next;
+    }
+
+    return !matcher_has_failed(self->matcher);
+}
+
+/* ---- describing it ---- */
+
+static uint32_t key_of(const struct candidate *match) {
+    const struct log_rule *rule = match->fact.rule;
+    const char *peer = match->fact.names.who;
+    struct text words = text_local(1024);
+    text_addf(&words, "%s:%d %.*s", rule->system->name, rule->line, (int)strcspn(peer, ":"), peer);
+
+    const char *end = match->part.data + match->part.length;
+    for (const char *at = match->part.data; at < end; at++) {
+        const char *word = at;
+        bool has_digit = false;
+        for (; at < end && is_word_char(*at); at++)
+            has_digit |= is_digit(*at);
+        if (!has_digit)
+            text_add_n(&words, word, (size_t)(at - word));
+        if (at == end)
+            break;
+    }
+
+    return (uint32_t)hash_string(words.data) | 1;
+}
+
+/* Returns where to begin a quote for a match far into a message: at the last label before it, as in
+ * "warning: " or "reason=", or else a few words before it. */
+static const char *find_lead_in(const char *match) {
+    const char *first = match - LEAD_IN_BYTES_MAX, *at = match;
+    while (at > first && at[-1] != ':' && at[-1] != '=' && memcmp(at - 3, " - ", 3) != 0)
+        at--;
+
+    if (at > first && at[-1] != ' ') {
+        while (at > first && !is_blank(at[-1]))
+            at--;
+    }
+    while (at < match && !is_blank(at[-1]))
+        at++;
+    return at;
+}
+
+/* Writes the message of a line, without a long preamble such as the name of a thread. */
+static void quote(const struct log_line *line, struct slice part, struct text *out) {
+    const char *from = line->text.data, *end = from + line->text.length;
+    if (line->bar != SIZE_MAX)
+        from += line->bar + 1;
+    while (from < end && (is_blank(*from) || strchr("#*:],", *from) != NULL))
+        from++;
+
+    if (part.length > 0 && part.data - from > LEAD_IN_BYTES_MAX + 2) {
+        from = find_lead_in(part.data);
+        text_add(out, "... ");
+    }
+
+    const size_t space = out->bytes - out->length - sizeof "...";
+    const char *to = (size_t)(end - from) > space ? from + space : end;
+    while (to < end && to > from && text_is_continuation(*to))
+        to--;
+
+    for (; from < to; from++)
+        text_add_char(out, *from == '\t' ? ' ' : *from);
+    text_add(out, to < end ? "..." : "");
+}
+
+bool line_matcher_match(struct line_matcher *self, const char *line, size_t length,
+                        struct line_match *out) {
+    *out = (struct line_match){ .rules = "", .problem = "", .peer = "" };
+    if (self->names.name_bytes > NAMES_BYTES_MAX)
+        pool_free(&self->names);
+
+    const struct slice bytes = { line,
+                                 strnlen(line, length < LOG_LINE_BYTES ? length : LOG_LINE_BYTES) };
+    const struct slice loaded = line_load(&self->buffers, bytes, true);
+    if (loaded.length == 0)
+        return true;
+
+    struct log_line read;
+    struct candidate best = { .class = MATCH_NONE };
+    line_read(&self->buffers, matcher_vocabulary(self->matcher), loaded, READ_QUICKLY, &read);
+    if (read.kind != LINE_MESSAGE)
+        return true;
+    if (!find_best(self, read.text, &best))
+        return false;
+
+    struct text text = text_in(out->text, sizeof out->text);
+    quote(&read, best.part, &text);
+    if (best.class == MATCH_NONE)
+        return true;
+
+    const struct log_rule *rule = best.fact.rule;
+    out->class = best.class;
+    out->key = key_of(&best);
+    out->peer = best.fact.names.who;
+    out->rules = rule->system->name;
+    if (best.class >= MATCH_UNREACHABLE) {
+        out->problem = rule->cause->name;
+        out->min_count = rule->least_times;
+    }
+
+    return true;
+}

@@ -1,0 +1,207 @@
+/* A line gets the cluster time at which it is read, so no clock or time zone of a node matters. */
+#include "systems/node/log_follower.h"
+
+#include <ctype.h>
+#include <fcntl.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "core/base/text.h"
+#include "core/ring/ring.h"
+#include "runtime/program/host.h"
+#include "runtime/program/redact.h"
+#include "runtime/threads/cluster.h"
+#include "systems/node/query.h"
+#include "systems/node/sandbox.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+
+enum {
+    PIECE_BYTES = 32 * 1024, /* of each log are read in one poll; packets wait meanwhile */
+    BACKLOG_BYTES_MAX = 32 * PIECE_BYTES, /* older lines are skipped, since their time is lost */
+};
+
+static int64_t now_us(const struct log_follower *self) {
+    return self->files->host->sim.ring.now_us;
+}
+
+/* ---- events ---- */
+
+static bool has_address(const char *text, uint8_t node) {
+    const struct short_text address = sandbox_address(node);
+    for (const char *at = text; (at = strstr(at, address.data)) != NULL;) {
+        at += strlen(address.data);
+        if (!isdigit((unsigned char)*at))
+            return true;
+    }
+
+    return false;
+}
+
+/* Returns the other node that a line is about, or NODE_NONE if it does not tell. */
+static uint8_t find_peer(const struct host *host, uint8_t writer, const struct line_match *match) {
+    char name[64];
+    text_copy(name, sizeof name, match->peer);
+    const uint8_t named = query_node_named(host, name);
+    if (named != NODE_NONE)
+        return named;
+
+    struct node_set mentioned = SET_EMPTY;
+    for (uint8_t node = 0; node < host->header.elect.nodes; node++) {
+        if (node != writer && has_address(match->text, node))
+            mentioned = set_with(mentioned, node);
+    }
+
+    return set_count(mentioned) == 1 ? set_first(mentioned) : NODE_NONE;
+}
+
+static struct event *add_event(struct log_follower *self, uint8_t node, const char *text) {
+    struct event *event = &self->pending[self->pending_count++];
+    system_event_make(event, now_us(self), SYSTEM_EVENT_LOG, node);
+    system_event(event)->line_count = 1;
+    system_event(event)->peer = NODE_NONE;
+    text_copy(logged_line(event)->text, sizeof logged_line(event)->text, text);
+    return event;
+}
+
+static void add_match(struct log_follower *self, uint8_t node, const struct line_match *match) {
+    const uint8_t peer = find_peer(self->files->host, node, match);
+    const uint32_t key = match->key ^ (uint32_t)peer << 1;
+    for (int i = self->pending_next; i < self->pending_count; i++) {
+        if (self->pending[i].node == node && system_event(&self->pending[i])->line_key == key) {
+            system_event(&self->pending[i])->line_count++;
+            return;
+        }
+    }
+
+    struct event *event = add_event(self, node, match->text);
+    struct system_event *own = system_event(event);
+    own->match_class = (uint8_t)match->class;
+    own->line_key = key;
+    own->min_lines = match->min_count;
+    own->peer = peer;
+    text_copy(event->own_name, sizeof event->own_name, match->rules);
+    text_copy(logged_line(event)->problem, sizeof logged_line(event)->problem, match->problem);
+}
+
+static void add_to_tail(struct followed_node *node, const char *text) {
+    if (node->tail_count == LOG_TAIL_LINES)
+        memmove(node->tail[0], node->tail[1], --node->tail_count * sizeof node->tail[0]);
+    text_copy(node->tail[node->tail_count++], sizeof node->tail[0], text);
+}
+
+static void flush_tails(struct log_follower *self) {
+    self->flush_us = now_us(self) + US_PER_S;
+    for (uint8_t id = 0; id < NODES_MAX; id++) {
+        struct followed_node *node = &self->node[id];
+        if (self->pending_count + node->tail_count > LOG_PENDING_MAX)
+            continue;
+
+        for (int i = 0; i < node->tail_count; i++)
+            (void)add_event(self, id, node->tail[i]);
+        node->tail_count = 0;
+    }
+}
+
+/* ---- reading ---- */
+
+static void take_line(struct log_follower *self, uint8_t id, const char *line, size_t length) {
+    struct followed_node *node = &self->node[id];
+    struct line_match match;
+    self->no_memory |= !line_matcher_match(self->matcher, line, length, &match);
+
+    /* The rules are those of a service's store, and not of its copies. */
+    if (match.class != MATCH_NONE && set_has(header_system_nodes(&self->files->host->header), id)) {
+        add_match(self, id, &match);
+        node->tail_count = 0;
+        node->tail_from_us = now_us(self) + LOG_RECENT_US;
+    } else if (match.text[0] != '\0' && now_us(self) >= node->tail_from_us) {
+        add_to_tail(node, match.text);
+    }
+}
+
+/* Reads the next piece of a log without its secrets, and returns its length. */
+static size_t read_piece(struct scanned_log *log, char piece[PIECE_BYTES]) {
+    struct stat status;
+    if (stat(log->path, &status) != 0 || status.st_size <= log->followed_offset)
+        return 0;
+
+    if (status.st_size - log->followed_offset > BACKLOG_BYTES_MAX) {
+        log->followed_offset = status.st_size - PIECE_BYTES;
+        log->is_within_line = true;
+    }
+
+    const int file = open(log->path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    if (file < 0)
+        return 0;
+
+    const ssize_t length = redact_pread(file, piece, PIECE_BYTES, log->followed_offset);
+    close(file);
+    return length > 0 ? (size_t)length : 0;
+}
+
+/* Takes the complete lines of the next piece.  Of a line that fills a piece, the rest is skipped:
+ * it might begin in the middle of a password. */
+static void follow(struct log_follower *self, uint8_t node, struct scanned_log *log) {
+    char piece[PIECE_BYTES];
+    const char *at = piece, *end = piece + read_piece(log, piece);
+
+    while (at < end && self->pending_count < LOG_PENDING_MAX) {
+        const char *newline = memchr(at, '\n', (size_t)(end - at));
+        if (newline == NULL && end - at < PIECE_BYTES)
+            break;
+
+        if (!log->is_within_line)
+            take_line(self, node, at, (size_t)((newline != NULL ? newline : end) - at));
+        log->is_within_line = newline == NULL;
+        at = newline != NULL ? newline + 1 : end;
+    }
+
+    log->followed_offset += at - piece;
+}
+
+/* ---- the interface ---- */
+
+enum err log_follower_open(struct log_follower *self, struct log_scanner *files, const char *system,
+                           struct err_info *info) {
+    self->files = files;
+    self->matcher = line_matcher_open(system);
+    return self->matcher != NULL ? ERR_NONE : cluster_no_memory(info);
+}
+
+void log_follower_poll(struct log_follower *self) {
+    const uint8_t nodes = self->files->host->header.elect.nodes;
+    if (self->pending_next == self->pending_count)
+        self->pending_next = self->pending_count = 0;
+
+    log_scanner_find_files(self->files);
+    self->first_node = (uint8_t)((self->first_node + 1) % nodes);
+    for (uint8_t i = 0; i < nodes; i++) {
+        const uint8_t node = (uint8_t)((self->first_node + i) % nodes);
+        struct node_logs *logs = &self->files->node[node];
+        for (int file = 0; file < logs->count; file++)
+            follow(self, node, &logs->log[file]);
+    }
+
+    if (now_us(self) >= self->flush_us)
+        flush_tails(self);
+}
+
+void log_follower_restart(struct log_follower *self, uint8_t node) {
+    self->node[node].tail_from_us = 0;
+}
+
+bool log_follower_emit(struct log_follower *self) {
+    if (self->pending_next == self->pending_count)
+        return false;
+
+    struct event *event = &self->pending[self->pending_next++];
+    event->t_us = now_us(self);
+    ring_emit(&self->files->host->sim.ring, event);
+    return true;
+}
+
+void log_follower_close(struct log_follower *self) {
+    line_matcher_close(self->matcher);
+}

@@ -1,0 +1,144 @@
+/* An event names only the rule of its line, so the advice is looked up here. */
+#include "systems/subject/report/quote_report.h"
+
+#include <string.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "logs/live/line_matcher.h"
+#include "systems/subject/trace/log_quotes.h"
+#include "systems/subject/trace/state.h"
+
+/* The end of an error is enough to recognise it in a line that was shortened differently. */
+enum { RECOGNISED_BYTES = 32 };
+
+struct shown_line {
+    uint8_t node;
+    struct node_set others;
+    int64_t at_us;
+    uint32_t count;
+    const struct quoted_exit *exit; /* NULL unless it reports one */
+    const char *text, *problem, *advice;
+};
+
+struct shown_lines {
+    struct log_quotes quotes;     /* owns the other texts */
+    struct line_matcher *matcher; /* owns the advice; NULL without memory or lines */
+    int count;
+    struct shown_line line[NODES_MAX + QUOTES_SHOWN_MAX];
+};
+
+static bool ends_like(const char *text, const char *other) {
+    const size_t length = strlen(other);
+    return length > 0 && strstr(text, other + (length > RECOGNISED_BYTES ? length - RECOGNISED_BYTES
+                                                                         : 0)) != NULL;
+}
+
+/* Returns the line of the exit whose error this quote is, or else a new one. */
+static struct shown_line *place_of(struct shown_lines *self, const struct log_quote *quote) {
+    for (struct shown_line *line = self->line; line < self->line + self->count; line++) {
+        if (line->exit != NULL &&
+            (line->node == quote->node || set_has(quote->others, line->node)) &&
+            (ends_like(line->text, quote->text) || ends_like(quote->text, line->text)))
+            return line;
+    }
+
+    self->line[self->count] = (struct shown_line){ .node = quote->node,
+                                                   .others = quote->others,
+                                                   .at_us = quote->first_us,
+                                                   .count = quote->count,
+                                                   .text = quote->text };
+    return &self->line[self->count++];
+}
+
+/* Every exit is shown, and other lines fill the places that are left.  Close self->matcher. */
+static void collect(const struct ended_run *run, struct shown_lines *self) {
+    const struct system_state *state = run->own_state;
+    *self = (struct shown_lines){ .quotes = state->quotes };
+    if (run->exit != EXIT_VIOLATED && run->exit != EXIT_INCONCLUSIVE)
+        return;
+
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        const struct quoted_exit *exit = &self->quotes.exit[node];
+        if (exit->count > 0)
+            self->line[self->count++] =
+                (struct shown_line){ node, SET_EMPTY,   exit->at_us, exit->count,
+                                     exit, exit->error, "",          "" };
+    }
+
+    /* No event tells of a start-up that has failed.  And the failure of a service is its own, as
+     * long as its store has a leader. */
+    if (self->quotes.phase == QUOTES_START_UP)
+        log_quotes_fail(&self->quotes);
+    else if (state->is_store && !self->quotes.had_no_store)
+        return;
+
+    const struct log_quote *quotes[QUOTES_SHOWN_MAX];
+    const int count = log_quotes_select(&self->quotes, QUOTES_SHOWN_MAX - self->count, quotes);
+    if (count > 0)
+        self->matcher = line_matcher_open("");
+
+    for (int i = 0; i < count; i++) {
+        struct shown_line *line = place_of(self, quotes[i]);
+        line->problem = quotes[i]->problem;
+        line->advice = self->matcher != NULL ? line_matcher_advice(self->matcher, quotes[i]->rules,
+                                                                   quotes[i]->problem)
+                                             : "";
+    }
+}
+
+static void describe_line(const struct shown_line *line, struct text *out) {
+    text_addf(out, "%s %s: ", node_name(line->node), short_seconds(line->at_us).data);
+    if (line->exit != NULL)
+        text_addf(out, "exited with status %u%s", line->exit->status,
+                  line->text[0] != '\0' ? ": " : "");
+    text_addf(out, "%s", line->text);
+
+    const bool repeats = line->count > 1, has_others = !set_is_empty(line->others);
+    if (repeats)
+        text_addf(out, " (%s times%s", short_count(line->count).data, has_others ? "; " : ")");
+    if (has_others)
+        text_addf(out, "%salso on %s)", repeats ? "" : " (", short_names(line->others).data);
+    text_add_char(out, '\n');
+
+    if (line->advice[0] != '\0')
+        text_addf(out, QUOTE_ADVICE_INDENT "%s\n", line->advice);
+}
+
+void quote_report_describe(const struct ended_run *run, struct text *out) {
+    struct shown_lines shown;
+    collect(run, &shown);
+    for (int i = 0; i < shown.count; i++)
+        describe_line(&shown.line[i], out);
+    line_matcher_close(shown.matcher);
+}
+
+static void write_line(const struct shown_line *line, struct writer *out) {
+    writer_begin(out, NULL, '{');
+    writer_put(out, "node", node_name(line->node));
+    writer_put(out, "t_us", line->at_us);
+    writer_put(out, "line", line->text);
+    writer_put(out, "count", line->count);
+    if (!set_is_empty(line->others))
+        writer_put(out, "also_on", short_letters(line->others).data);
+    if (line->exit != NULL)
+        writer_put(out, "exit_status", line->exit->status);
+    if (line->problem[0] != '\0') {
+        writer_put(out, "problem", line->problem);
+        writer_put(out, "advice", line->advice);
+    }
+    writer_end(out);
+}
+
+void quote_report_write(const struct ended_run *run, struct writer *out) {
+    struct shown_lines shown;
+    collect(run, &shown);
+    if (shown.count > 0) {
+        writer_begin(out, "log_lines", '[');
+        for (int i = 0; i < shown.count; i++)
+            write_line(&shown.line[i], out);
+        writer_end(out);
+    }
+
+    line_matcher_close(shown.matcher);
+}

@@ -1,0 +1,11 @@
+/* Formats the log lines and server exits of systems/subject/trace/log_quotes.h for a result. */
+#pragma once
+
+#include "core/base/text.h"
+#include "report/subject_report.h"
+#include "runtime/io/writer.h"
+
+/* See subject_report.quote_logs. */
+void quote_report_describe(const struct ended_run *run, struct text *out);
+/* Writes the member `log_lines`, if there are any; see assets/manual/traces.md. */
+void quote_report_write(const struct ended_run *run, struct writer *out);

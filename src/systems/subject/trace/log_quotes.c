@@ -1,0 +1,236 @@
+/* Collects the problem lines of the current phase, and keeps them if a check fails. */
+#include "systems/subject/trace/log_quotes.h"
+
+#include <stddef.h>
+
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/health.h"
+#include "systems/subject/trace/state.h"
+
+const char *const match_class_names[MATCH_CLASS_COUNT] = { "none",    "event", "unreachable",
+                                                           "symptom", "cause", "obstacle" };
+
+static bool keys_have(const struct quote_keys *self, uint32_t key) {
+    for (int i = 0; i < self->count; i++) {
+        if (self->key[i] == key)
+            return true;
+    }
+
+    return false;
+}
+
+static void keys_add(struct quote_keys *self, uint32_t key) {
+    if (self->count < QUOTE_KEYS_MAX && !keys_have(self, key))
+        self->key[self->count++] = key;
+}
+
+static uint32_t saturated_sum(uint32_t a, uint32_t b) {
+    return a <= UINT32_MAX - b ? a + b : UINT32_MAX;
+}
+
+/* Is `a` more likely than `b` to bear on a failure? */
+static bool outranks(const struct log_quote *a, const struct log_quote *b) {
+    if (a->class != b->class)
+        return a->class > b->class;
+    if (a->was_in_start_up != b->was_in_start_up)
+        return b->was_in_start_up;
+    return (uint64_t)a->count + a->unchecked > (uint64_t)b->count + b->unchecked;
+}
+
+static bool is_same_problem(const struct log_quote *a, const struct log_quote *b) {
+    return text_equal(a->rules, b->rules) && text_equal(a->problem, b->problem);
+}
+
+/* ---- folding ---- */
+
+/* Can our own faults explain that the line's peer does not answer? */
+static bool is_expected(const struct log_quotes *self, const struct system_event *line) {
+    if (line->match_class != MATCH_UNREACHABLE)
+        return false;
+    if (line->peer >= NODES_MAX)
+        return self->was_cut || !set_is_empty(self->stopped);
+    return self->was_cut || set_has(self->stopped, line->peer);
+}
+
+/* In a full table, a line replaces the least relevant of those whose problem is there twice.  Or
+ * else it replaces the least relevant of all, unless that ranks higher or belongs to a failure. */
+static void insert(struct log_quotes *self, const struct log_quote *quote) {
+    if (self->count < QUOTES_KEPT_MAX) {
+        self->quote[self->count++] = *quote;
+        return;
+    }
+
+    struct log_quote *least = NULL, *redundant = NULL;
+    for (struct log_quote *a = self->quote; a < self->quote + self->count; a++) {
+        if (a->count == 0 && (least == NULL || outranks(least, a)))
+            least = a;
+        for (const struct log_quote *b = self->quote; b < self->quote + self->count; b++) {
+            if (a != b && is_same_problem(a, b) && !outranks(a, b) && a->count <= b->count &&
+                (redundant == NULL || !outranks(a, redundant)))
+                redundant = a;
+        }
+    }
+
+    if (redundant != NULL)
+        *redundant = *quote;
+    else if (least != NULL && quote->class >= least->class)
+        *least = *quote;
+}
+
+static void add_line(struct log_quotes *self, const struct event *event) {
+    const struct system_event *line = system_event(event);
+    for (struct log_quote *known = self->quote; known < self->quote + self->count; known++) {
+        if (known->key != line->line_key)
+            continue;
+
+        if (known->node != event->node)
+            known->others = set_with(known->others, event->node);
+        else
+            known->unchecked = saturated_sum(known->unchecked, line->line_count);
+        return;
+    }
+
+    struct log_quote quote = { .first_us = event->t_us,
+                               .key = line->line_key,
+                               .unchecked = line->line_count,
+                               .min_count = line->min_lines,
+                               .node = event->node,
+                               .class = line->match_class,
+                               .was_in_start_up = keys_have(&self->start_up, line->line_key) };
+    text_copy(quote.rules, sizeof quote.rules, event->own_name);
+    text_copy(quote.problem, sizeof quote.problem, logged_line(event)->problem);
+    text_copy(quote.text, sizeof quote.text, logged_line(event)->text);
+    insert(self, &quote);
+}
+
+static void on_line(struct log_quotes *self, const struct event *event) {
+    const struct system_event *line = system_event(event);
+    if (line->match_class < MATCH_UNREACHABLE || is_expected(self, line) ||
+        (self->phase == QUOTES_FAULTS && keys_have(&self->baseline, line->line_key)))
+        return;
+
+    add_line(self, event);
+    if (self->phase != QUOTES_FAULTS)
+        keys_add(self->phase == QUOTES_START_UP ? &self->start_up : &self->baseline,
+                 line->line_key);
+}
+
+static void on_server_exit(struct state *state, const struct event *event) {
+    struct quoted_exit *last = &system_state(state)->quotes.exit[event->node];
+    if (state_exit_is_commanded(state, event))
+        return;
+
+    last->at_us = event->t_us;
+    last->count++;
+    last->status = system_event(event)->exit_status;
+    text_copy(last->error, sizeof last->error, event->own_text);
+}
+
+/* Forgets what has passed, but not a server that is still down. */
+static void begin_phase(struct state *state, bool is_baseline) {
+    struct log_quotes *self = &system_state(state)->quotes;
+    self->phase = is_baseline ? QUOTES_BASELINE : QUOTES_FAULTS;
+    self->has_checked = false;
+
+    int kept = 0;
+    for (int i = 0; i < self->count; i++) {
+        self->quote[i].unchecked = 0;
+        if (self->quote[i].count > 0)
+            self->quote[kept++] = self->quote[i];
+    }
+    self->count = kept;
+
+    const struct node_set down = set_or(health_exited(state), state_down(state));
+    for (uint8_t node = 0; node < NODES_MAX && !self->has_failed; node++) {
+        if (!set_has(down, node))
+            self->exit[node].count = 0;
+    }
+}
+
+void log_quotes_fail(struct log_quotes *self) {
+    self->has_failed = true;
+    self->has_checked = true;
+    for (struct log_quote *quote = self->quote; quote < self->quote + self->count; quote++) {
+        quote->count = saturated_sum(quote->count, quote->unchecked);
+        quote->unchecked = 0;
+    }
+}
+
+/* A run that gives up after a check has stayed undecided only repeats that. */
+static bool is_failure(const struct log_quotes *self, const struct event *event) {
+    if (event->kind == EVENT_COMMAND)
+        return command_is_note(&event->command, NOTE_UNDECIDED) ||
+               (command_is_note(&event->command, NOTE_GAVE_UP) && !self->has_failed);
+    return (event->kind == EVENT_EXPECT && !event->met) ||
+           (event->kind == EVENT_VIOLATION && !event->expected);
+}
+
+static void note_faults(struct log_quotes *self, const struct state *state) {
+    if (self->phase != QUOTES_FAULTS)
+        return;
+
+    const struct node_set asleep = set_minus(set_all(state->elect.nodes), state_awake(state));
+    self->stopped = set_or(set_or(self->stopped, set_or(asleep, state_acting(state))),
+                           set_or(state->partly_down, state->partly_paused));
+    self->was_cut |=
+        cuts_any(&state->cuts) || state->link_faults != 0 || !set_is_empty(state->obstructed);
+}
+
+void log_quotes_fold(struct state *state, const struct event *event) {
+    struct log_quotes *self = &system_state(state)->quotes;
+    const enum system_event_kind kind = system_event_kind(event);
+    const bool is_of_node = event->node < state->elect.nodes;
+    note_faults(self, state);
+
+    if (kind == SYSTEM_EVENT_LOG && is_of_node) {
+        on_line(self, event);
+    } else if (kind == SYSTEM_EVENT_SERVER_EXIT && is_of_node) {
+        on_server_exit(state, event);
+    } else if (is_failure(self, event)) {
+        self->had_no_store |= state_store_is_away(state);
+        log_quotes_fail(self);
+    } else if (event->kind == EVENT_EXPECT) {
+        self->has_checked = true;
+    } else if (event->kind == EVENT_READY) {
+        begin_phase(state, self->phase == QUOTES_START_UP);
+    } else if (event->kind == EVENT_COMMAND && command_disturbs(&event->command) &&
+               (self->has_checked || self->phase != QUOTES_FAULTS)) {
+        begin_phase(state, false);
+    }
+}
+
+/* ---- queries ---- */
+
+int log_quotes_select(const struct log_quotes *self, int limit,
+                      const struct log_quote *out[QUOTES_SHOWN_MAX]) {
+    int count = 0;
+    for (; count < limit; count++) {
+        const struct log_quote *best = NULL;
+        for (const struct log_quote *next = self->quote; next < self->quote + self->count; next++) {
+            bool is_new = next->count > 0 && next->count >= next->min_count;
+            for (int i = 0; i < count; i++)
+                is_new &= !is_same_problem(out[i], next);
+            if (is_new && (best == NULL || outranks(next, best)))
+                best = next;
+        }
+
+        if (best == NULL)
+            break;
+
+        int at = count;
+        for (; at > 0 && out[at - 1]->first_us > best->first_us; at--)
+            out[at] = out[at - 1];
+        out[at] = best;
+    }
+
+    return count;
+}
+
+void log_quotes_describe_event(const struct event *event, struct text *out) {
+    const uint32_t count = system_event(event)->line_count;
+    text_addf(out, "%s logs: %s", node_name(event->node), logged_line(event)->text);
+    if (count > 1)
+        text_addf(out, " (%s times)", short_count(count).data);
+}

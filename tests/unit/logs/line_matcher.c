@@ -1,0 +1,87 @@
+/* Single lines, against the built-in rules. */
+#include "logs/live/line_matcher.h"
+
+#include "unit/test.h"
+
+#define SENTINEL "77:X 03 Mar 2025 01:00:00.100 # "
+#define NO_REPLICA SENTINEL "-failover-abort-no-good-slave master shop 192.0.2.11 6379"
+
+static struct line_matcher *matcher;
+
+static void close_matcher(void) {
+    line_matcher_close(matcher);
+    matcher = NULL;
+}
+
+static void use(const char *system) {
+    close_matcher();
+    after_each_test = close_matcher;
+    matcher = line_matcher_open(system);
+    assert_non_null(matcher);
+}
+
+static struct line_match match(const char *line) {
+    struct line_match found;
+    assert_true(line_matcher_match(matcher, line, strlen(line), &found));
+    return found;
+}
+
+TEST(a_problem_has_its_message_its_peer_and_advice) {
+    use("valkey");
+    const struct line_match found = match(NO_REPLICA);
+
+    assert_int_equal(found.class, MATCH_OBSTACLE);
+    assert_string_equal(found.text, "-failover-abort-no-good-slave master shop 192.0.2.11 6379");
+    assert_string_equal(found.peer, "192.0.2.11:6379");
+    assert_non_null(
+        strstr(line_matcher_advice(matcher, found.rules, found.problem), "replica-priority"));
+    assert_string_equal(line_matcher_advice(matcher, found.rules, "no-such-problem"), "");
+}
+
+TEST(roles_and_lost_peers_have_classes_of_their_own) {
+    use("redis");
+    assert_int_equal(match(SENTINEL "+sdown master shop 192.0.2.11 6379").class, MATCH_UNREACHABLE);
+    assert_int_equal(match("7:M 03 Mar 2025 01:00:00.100 * MASTER MODE enabled").class,
+                     MATCH_EVENT);
+    assert_int_equal(match(SENTINEL "nothing of interest").class, MATCH_NONE);
+    assert_string_equal(match(SENTINEL "nothing of interest").text, "nothing of interest");
+}
+
+TEST(only_the_rules_of_the_system_and_of_its_parts_apply) {
+    const char *of_postgres =
+        "2025-03-03 01:00:00.100 UTC [9] FATAL:  sorry, too many clients already";
+    use("patroni");
+    assert_int_equal(match(NO_REPLICA).class, MATCH_NONE);
+    assert_string_equal(match(of_postgres).rules, "postgresql");
+
+    use("redis");
+    assert_int_equal(match(of_postgres).class, MATCH_NONE);
+}
+
+TEST(an_unknown_system_gets_the_rules_that_fit_its_lines) {
+    use("");
+    assert_string_equal(match(NO_REPLICA).rules, "redis");
+}
+
+TEST(lines_are_equal_whatever_their_numbers_but_not_whatever_their_peers) {
+    use("etcd");
+    const uint32_t key = match("raft2025/03/03 01:00:00 INFO: a1b2 became candidate at term 3").key;
+    assert_int_equal(match("raft2025/03/03 01:00:02 INFO: a1b2 became candidate at term 4").key,
+                     key);
+
+    use("redis");
+    assert_int_not_equal(match(SENTINEL "+sdown master shop 192.0.2.11 6379").key,
+                         match(SENTINEL "+sdown master shop 192.0.2.12 6379").key);
+}
+
+TEST(a_long_line_is_shortened_around_its_match_and_has_no_password) {
+    struct text line = text_local(2000);
+    text_addf(&line,
+              SENTINEL "[thread]%300s state: Unable to AUTH to MASTER: password=phrase %300s", "x",
+              "y");
+    use("redis");
+
+    const struct line_match found = match(line.data);
+    assert_true(text_starts(found.text, "... state: Unable to AUTH to MASTER: password=****** "));
+    assert_string_equal(found.text + strlen(found.text) - 3, "...");
+}

@@ -1,0 +1,276 @@
+/* Which lines of three nodes' logs a run quotes. */
+#include "systems/subject/trace/log_quotes.h"
+
+#include "core/base/error.h"
+#include "core/base/hash.h"
+#include "core/ring/make_event.h"
+#include "core/scenario/statement.h"
+#include "core/trace/state_fold.h"
+#include "report/subject_report.h"
+#include "systems/subject/report/quote_report.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/state.h"
+
+#include "unit/notation.h"
+
+static struct state run;
+static int64_t now_us;
+
+static void fold(struct event *event) {
+    event->t_us = now_us += US_PER_S;
+    state_event(&run, event);
+}
+
+static void put(enum event_kind kind, uint8_t node) {
+    struct event event;
+    make_event(&event, 0, kind, node);
+    fold(&event);
+}
+
+static void give(const char *text) {
+    struct statement statement;
+    struct statement_error error;
+    struct event event;
+    assert_true(statement_parse(text, strlen(text), 3, &statement, &error));
+    make_event_command(&event, 0, &statement.command);
+    fold(&event);
+    if (statement.command.kind == COMMAND_KILL)
+        put(EVENT_STOP, set_first(statement.command.who));
+}
+
+static void note(enum note_kind kind) {
+    const struct command command = command_note(kind, "no evidence");
+    struct event event;
+    make_event_command(&event, 0, &command);
+    fold(&event);
+}
+
+static void check(bool is_met) {
+    struct event event;
+    make_event(&event, 0, EVENT_EXPECT, NODE_NONE);
+    event.met = is_met;
+    fold(&event);
+}
+
+/* The first word of the text is the name of its problem. */
+static struct event line_of(uint8_t node, enum match_class class, const char *text) {
+    struct event event;
+    system_event_make(&event, 0, SYSTEM_EVENT_LOG, node);
+    system_event(&event)->match_class = (uint8_t) class;
+    system_event(&event)->line_count = 1;
+    system_event(&event)->line_key = (uint32_t)hash_string(text);
+    system_event(&event)->peer = NODE_NONE;
+    text_copy(logged_line(&event)->text, MATCHED_TEXT_BYTES, text);
+    text_copy(logged_line(&event)->problem, strcspn(text, " ") + 1, text);
+    return event;
+}
+
+static void logs(uint8_t node, enum match_class class, const char *text) {
+    struct event event = line_of(node, class, text);
+    fold(&event);
+}
+
+static void misses(uint8_t node, uint8_t peer) {
+    struct event event = line_of(node, MATCH_UNREACHABLE, text_temp("misses %s", node_name(peer)));
+    system_event(&event)->peer = peer;
+    fold(&event);
+}
+
+static void exits(uint8_t node, const char *error) {
+    struct event event;
+    system_event_make(&event, 0, SYSTEM_EVENT_SERVER_EXIT, node);
+    system_event(&event)->exit_status = 2;
+    text_copy(event.own_text, sizeof event.own_text, error);
+    fold(&event);
+}
+
+/* It ends at 0 s. */
+static void start(void) {
+    const struct trace_header header = { .subject = &subject_system,
+                                         .engine = ENGINE_THREADS,
+                                         .elect = { .nodes = 3, .policy = QUORUM_NONE } };
+    state_init(&run, &header);
+    for (uint8_t node = A; node <= C; node++) {
+        now_us = -US_PER_S;
+        put(EVENT_START, node);
+    }
+}
+
+/* The next event is at 1 s. */
+static void start_and_be_ready(void) {
+    start();
+    now_us = -US_PER_S;
+    put(EVENT_READY, NODE_NONE);
+}
+
+static const char *quoted_with(int exit) {
+    static char buffer[4000];
+    struct text out = text_in(buffer, sizeof buffer);
+    quote_report_describe(&(struct ended_run){ .own_state = run.own, .exit = exit }, &out);
+    return buffer;
+}
+
+static const char *quoted(void) {
+    return quoted_with(EXIT_VIOLATED);
+}
+
+TEST(a_line_has_its_node_its_first_time_and_its_count) {
+    start_and_be_ready();
+    give("kill A");
+    logs(B, MATCH_OBSTACLE, "stuck");
+    logs(C, MATCH_OBSTACLE, "stuck");
+    logs(B, MATCH_OBSTACLE, "stuck");
+    logs(B, MATCH_EVENT, "follows");
+    check(false);
+
+    assert_string_equal(quoted(), "B 3.0 s: stuck (2 times; also on C)\n");
+    assert_string_equal(quoted_with(EXIT_INCONCLUSIVE), "B 3.0 s: stuck (2 times; also on C)\n");
+    assert_string_equal(quoted_with(EXIT_HOLDS), "");
+}
+
+TEST(the_three_most_relevant_problems_are_shown_in_time_order) {
+    start();
+    logs(B, MATCH_SYMPTOM, "usual");
+    put(EVENT_READY, NODE_NONE);
+    give("pause A");
+    logs(B, MATCH_SYMPTOM, "usual");
+    logs(B, MATCH_SYMPTOM, "new");
+    logs(B, MATCH_OBSTACLE, "stuck here");
+    logs(B, MATCH_OBSTACLE, "stuck there");
+    logs(C, MATCH_CAUSE, "slow");
+    check(false);
+
+    assert_string_equal(quoted(), "B 5.0 s: new\nB 6.0 s: stuck here\nC 8.0 s: slow\n");
+}
+
+TEST(a_flood_of_other_lines_does_not_displace_an_obstacle) {
+    start_and_be_ready();
+    give("pause A");
+    logs(B, MATCH_OBSTACLE, "stuck");
+    for (int i = 0; i < 3 * QUOTES_KEPT_MAX; i++) {
+        logs(B, MATCH_SYMPTOM, text_temp("noise%d", i));
+        logs(B, MATCH_OBSTACLE, text_temp("refused %d", i));
+    }
+    logs(C, MATCH_CAUSE, "slow");
+    check(false);
+
+    assert_non_null(strstr(quoted(), "stuck"));
+    assert_non_null(strstr(quoted(), "refused"));
+    assert_non_null(strstr(quoted(), "slow"));
+}
+
+TEST(a_line_of_a_baseline_that_passed_is_skipped) {
+    start_and_be_ready();
+    logs(A, MATCH_OBSTACLE, "always");
+    check(true);
+    give("pause A");
+    logs(B, MATCH_OBSTACLE, "always");
+    check(false);
+    assert_string_equal(quoted(), "");
+}
+
+TEST(a_baseline_or_a_start_up_that_fails_shows_its_own_lines) {
+    start_and_be_ready();
+    logs(A, MATCH_OBSTACLE, "always");
+    check(false);
+    assert_string_equal(quoted(), "A 1.0 s: always\n");
+
+    start();
+    misses(A, B);
+    assert_string_equal(quoted(), "A 1.0 s: misses B\n");
+}
+
+TEST(only_a_peer_that_we_have_not_harmed_is_reported_as_unreachable) {
+    start_and_be_ready();
+    give("kill A");
+    misses(B, A);
+    misses(B, NODE_NONE);
+    check(false);
+    assert_string_equal(quoted(), "");
+
+    misses(B, C);
+    check(false);
+    assert_string_equal(quoted(), "B 6.0 s: misses C\n");
+
+    start_and_be_ready();
+    give("isolate B");
+    misses(B, C);
+    check(false);
+    assert_string_equal(quoted(), "");
+}
+
+TEST(phases_that_passed_are_left_out_before_and_after_a_failure) {
+    start_and_be_ready();
+    give("pause A");
+    logs(B, MATCH_OBSTACLE, "before");
+    check(true);
+    give("pause B");
+    logs(C, MATCH_SYMPTOM, "during");
+    give("pause C");
+    check(false);
+    give("resume all");
+    logs(C, MATCH_SYMPTOM, "during");
+    logs(C, MATCH_OBSTACLE, "after");
+    check(true);
+    assert_string_equal(quoted(), "C 5.0 s: during\n");
+
+    check(false);
+    assert_string_equal(quoted(), "C 5.0 s: during (2 times)\nC 10.0 s: after\n");
+}
+
+TEST(an_undecided_phase_is_the_one_that_is_quoted) {
+    start_and_be_ready();
+    give("pause A");
+    check(true);
+    logs(B, MATCH_SYMPTOM, "during");
+    note(NOTE_UNDECIDED);
+    give("resume A");
+    logs(B, MATCH_OBSTACLE, "after");
+    check(true);
+    note(NOTE_GAVE_UP);
+    assert_string_equal(quoted_with(EXIT_INCONCLUSIVE), "B 3.0 s: during\n");
+}
+
+TEST(a_line_that_must_repeat_is_shown_only_then) {
+    struct event event = line_of(B, MATCH_SYMPTOM, "election");
+    system_event(&event)->min_lines = 2;
+    start_and_be_ready();
+    fold(&event);
+    check(false);
+    assert_string_equal(quoted(), "");
+
+    fold(&event);
+    check(false);
+    assert_string_equal(quoted(), "B 1.0 s: election (2 times)\n");
+}
+
+TEST(an_exit_is_always_shown_and_takes_the_place_of_a_line) {
+    start_and_be_ready();
+    give("pause A");
+    for (int i = 0; i < QUOTES_SHOWN_MAX; i++)
+        logs(B, MATCH_OBSTACLE, text_temp("stuck%d", i));
+    check(false);
+    give("resume A");
+    exits(A, "no rule knows this");
+    exits(C, "");
+
+    assert_string_equal(quoted(), "A 7.0 s: exited with status 2: no rule knows this\n"
+                                  "C 8.0 s: exited with status 2\n"
+                                  "B 2.0 s: stuck0\n");
+}
+
+TEST(an_exit_gets_the_advice_for_its_error_and_is_not_quoted_twice) {
+    struct event event = line_of(C, MATCH_CAUSE, "Wrong RDB checksum. Aborting now.");
+    text_copy(event.own_name, sizeof event.own_name, "redis");
+    text_copy(logged_line(&event)->problem, PROBLEM_NAME_BYTES, "corrupt-data");
+    start_and_be_ready();
+    fold(&event);
+    exits(C, "7:M 03 Mar 2025 01:00:00.100 # Wrong RDB checksum. Aborting now.");
+    check(false);
+
+    assert_true(text_starts(quoted(), "C 2.0 s: exited with status 2: "));
+    assert_non_null(strstr(quoted(), "now.\n" QUOTE_ADVICE_INDENT));
+    assert_non_null(strstr(quoted(), "redis-check-rdb"));
+    assert_null(strstr(quoted(), "C 1.0 s"));
+}
