@@ -70,10 +70,10 @@ class TestPartition:
         assert "acknowledged writes found lost, written to A from" in text
         assert "stale reads from A," in text
 
-    def test_the_trace_has_the_votes_and_merges_other_packets(self, run):
+    def test_the_trace_samples_packets_and_names_them_by_port(self, run):
         sent = run.events("send")
 
-        assert any(event["message"].startswith("vote") for event in sent)
+        assert {"redis data", "sentinel data"} <= {event["message"] for event in sent}
         assert sum(event.get("packets", 0) for event in sent) > 4 * len(sent)
 
     def test_the_logs_match_the_trace(self, cli, run):

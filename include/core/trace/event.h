@@ -133,7 +133,7 @@ struct event {
     bool direct;    /* SEND DELIVER DROP: not round the ring */
     bool ended;     /* ERROR: the program exited.  OWN */
     bool silent;    /* ROLE: the program has never reported a leader */
-    bool routine;   /* SEND DELIVER DROP of packets: a heartbeat, or steady data */
+    bool routine;   /* SEND DELIVER DROP of packets: a sample of the steady traffic */
 
     /* Terms and counts */
     uint32_t term; /* START PRE_VOTE ROLE VOTE LEASE FOLLOW RELEASE LEADER_WRITE WRITE SEND

@@ -148,7 +148,7 @@ def _ports(system: System) -> str:
     if system.user_proxy and system.proxy:
         for config in system.user_proxy.configs:
             for port in config.cluster_ports()[: _MOST_PORTS - len(ports)]:
-                ports[port] = system.ports.get(system.proxy.port, "proxy")
+                ports[port] = system.ports.get(port, "proxy")
     return " ".join(f"{port}={name}" for port, name in ports.items())
 
 

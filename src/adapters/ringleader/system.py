@@ -121,7 +121,7 @@ class System(ABC):
 
     # Its processes.
     cost: Cost | None = None  # None: that of a small program
-    # The protocol of each, or a name for its packets. Applications connect to the first.
+    # A label for the packets of each port. Applications connect to the first.
     ports: Mapping[int, str] = {}
     server_pattern = ""  # a part of the server's command line, for `crash-server`
     manager_pattern = ""  # likewise of the process that decides on failovers

@@ -59,7 +59,7 @@ void network_init(struct network *self, struct host *host, struct impact_counter
 
 enum err network_name_ports(struct network *self, const char *ports, struct err_info *info) {
     if (!traffic_init(&self->traffic, ports))
-        return err_describe(info, ERR_USAGE, "ports: `%s`; expected PORT=WORD ...", ports);
+        return err_describe(info, ERR_USAGE, "ports: `%s`; expected PORT=LABEL ...", ports);
 
     const struct trace_header *header = &self->host->header;
     const uint16_t port = self->traffic.ports[0].number;
@@ -152,11 +152,11 @@ static void send_on_link(struct network *self, uint8_t from, uint8_t to,
 
     /* Only a few frames become events.  The others travel `unreported`, as do the last
      * ones of a node that has crashed. */
-    struct packet_summary summary = { .term = TERM_NONE };
+    struct packet_summary summary = { .packets = 0 };
     const bool reported =
         ring->node[from].alive &&
         traffic_packet(&self->traffic, ring->now_us, from, to, frame.data, frame.length, &summary);
-    const struct message message = { .from = from, .term = summary.term };
+    const struct message message = { .from = from, .term = TERM_NONE };
     struct body body = {
         .ethernet_frame = frame.data,
         .length = frame.length,

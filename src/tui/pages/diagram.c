@@ -2,7 +2,7 @@
  *
  * Time runs downwards, row_us a row.  Each node has a vertical lane.  An arrow is a message from
  * one lane to another; a mark is any other event that is drawn.  Acknowledgements of hops and
- * routine packets, such as heartbeats, are left out unless `acks` is set. */
+ * routine packets are left out unless `acks` is set. */
 #include "tui/pages/diagram.h"
 
 #include "core/base/node.h"

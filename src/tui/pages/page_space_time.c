@@ -463,12 +463,11 @@ static void draw_arrows(const struct canvas *canvas, const struct arrow *picked)
     if (picked != NULL)
         draw_arrow(canvas, picked, true);
 
-    /* Many packets share a row: votes get their labels first, routine last. */
-    for (int rank = 0; rank < 3 && canvas->d->view->header.subject->sends_packets; rank++) {
+    /* Many packets share a row, so routine ones get their labels last. */
+    for (int routine = 0; routine <= 1 && canvas->d->view->header.subject->sends_packets;
+         routine++) {
         for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
-            const bool vote = text_find(arrow->sent.word, strlen(arrow->sent.word), "vote") >= 0;
-            const int own_rank = arrow->sent.routine ? 2 : !vote;
-            if (rank != own_rank)
+            if (arrow->sent.routine != (routine == 1))
                 continue;
 
             /* The head is drawn again, as later lines may have covered it. */

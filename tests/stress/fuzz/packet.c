@@ -1,6 +1,6 @@
 /* Any bytes as frames between two members, each behind two bytes of length.
  *
- * Nothing beyond a frame is read, whichever protocol reads it, and what is told is safe to show.
+ * Nothing beyond a frame is read, and names are safe to show.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -8,7 +8,6 @@
 #include "unit/all_subjects.h"
 #include "core/base/require.h"
 #include "core/base/time.h"
-#include "core/trace/term.h"
 #include "systems/network/traffic.h"
 
 #include "stress/fuzz/fuzz.h"
@@ -23,10 +22,7 @@ static bool is_plain(const char *text) {
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     static struct traffic_namer traffic;
-    const bool ready = traffic_init(
-        &traffic, "6379=redis 26379=redis 16379=redis-bus 2380=etcd "
-                  "5432=postgres 8008=http 27017=mongodb 3888=zookeeper-vote 2888=zookeeper-quorum "
-                  "6222=nats 25672=erlang 6443=tls 7000=the-longest-word-of-all");
+    const bool ready = traffic_init(&traffic, "6379=redis 7000=the-longest-word-of-all");
     REQUIRE(ready);
     struct payload rest = { .data = data, .length = size };
     for (int64_t now_us = 0; rest.length > 2; now_us += US_PER_S) {
@@ -41,7 +37,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         const uint8_t from = frame[0] & 1;
         if (traffic_packet(&traffic, now_us, from, !from, frame, length, &told)) {
             ENSURE(is_plain(told.name) && is_plain(told.detail));
-            ENSURE(!term_is_named(told.term) && told.packets > 0 && told.bytes >= length);
+            ENSURE(told.packets > 0 && told.bytes >= length);
         }
         free(frame);
         rest = payload_from(rest, 2 + length);

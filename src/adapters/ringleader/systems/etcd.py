@@ -168,7 +168,7 @@ class Etcd(System):
     config_kinds = (YAML_FILE, VARIABLES_FILE)
     store_nodes = "1+"
     has_short_timeouts = False
-    ports = {CLIENT_PORT: "grpc", PEER_PORT: "etcd"}
+    ports = {CLIENT_PORT: "etcd", PEER_PORT: "peer"}
     server_pattern = "etcd --name="
     driver = etcd3
     has_lookup = True

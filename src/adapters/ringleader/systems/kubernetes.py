@@ -166,7 +166,7 @@ class Kubernetes(System):
     quorum_kind = "store"
     overlap_s = 1
     has_durable_terms = False  # the Lease's count fences no former holder
-    ports = {API_PORT: "tls"}
+    ports = {API_PORT: "api"}
     server_pattern = "--secure-port="  # a scheduler, or the API server without its etcd
     driver = kubernetes
     has_outside_client = False

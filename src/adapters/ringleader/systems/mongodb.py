@@ -60,7 +60,6 @@ DEFAULTS = {
     SET_NAME: "ring",
     "net.bindIpAll": "true",
     "net.unixDomainSocket.enabled": "false",
-    "net.compression.compressors": "disabled",  # so that packets can be named
     "storage.dbPath": str(NODE_DIR),
     "storage.wiredTiger.engineConfig.cacheSizeGB": "0.25",
     "timeoutMS": "2000",

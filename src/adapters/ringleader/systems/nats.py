@@ -175,7 +175,7 @@ class Nats(System):
     program_names = ("nats-server",)
     config_kinds = (SERVER_FILE,)
     has_short_timeouts = False
-    ports = {PORT: "nats", ROUTE_PORT: "nats"}
+    ports = {PORT: "nats", ROUTE_PORT: "route"}
     server_pattern = "nats-server --config"
     driver = "our own NATS client"
     has_lookup = True

@@ -212,7 +212,12 @@ class Patroni(PostgresCluster):
     program_names = ("postgres", "patroni")
     config_kinds = (MEMBER_FILE, DYNAMIC_FILE, HBA_FILE, SERVER_FILE)
     has_durable_terms = False  # two primaries can begin the same timeline
-    ports = {PORT: "postgres", etcd.PEER_PORT: "etcd", etcd.CLIENT_PORT: "http", API_PORT: "http"}
+    ports = {
+        PORT: "postgres",
+        etcd.PEER_PORT: "etcd-peer",
+        etcd.CLIENT_PORT: "etcd",
+        API_PORT: "patroni",
+    }
     manager_pattern = "patroni patroni.yml"
     has_fencing = True
     procedures = {"wipe": "replace-etcd"}

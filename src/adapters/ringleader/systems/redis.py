@@ -128,7 +128,7 @@ class Redis(RedisServers):
     title = "Redis with Sentinel"
     store_nodes = "1 3 5"
     kinds = ("monitor",)
-    ports = {PORT: "redis", SENTINEL_PORT: "redis"}
+    ports = {PORT: "redis", SENTINEL_PORT: "sentinel"}
     server_pattern = f":{PORT}"
     manager_pattern = "[sentinel]"
     detector = "Sentinel"

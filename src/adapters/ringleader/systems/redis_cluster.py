@@ -81,7 +81,7 @@ class RedisCluster(RedisServers):
     minimum_nodes = 3
     voters = ("B", "C")
     has_durable_terms = False  # a node reports the epoch of the master that it knows
-    ports = {PORT: "redis", BUS_PORT: "redis-bus"}
+    ports = {PORT: "redis", BUS_PORT: "bus"}
     server_pattern = "[cluster]"
     reported = ("cluster-node-timeout", "cluster-require-full-coverage", *RedisServers.reported)
     cost = Cost(millicores=50, memory_mib=100, disk_mib=1)

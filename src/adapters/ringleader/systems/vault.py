@@ -273,9 +273,9 @@ class Vault(System):
     config_kinds = (SERVER_FILE,)
     kinds = ("witness",)
     proxy = Proxy(PORT, http_check("/v1/sys/health"), mode="http", check_pattern="/v1/sys/health")
-    ports = {PORT: "http", CLUSTER_PORT: "tls", 8300: "consul", 8301: "gossip"} | {
-        etcd.CLIENT_PORT: "grpc",
-        etcd.PEER_PORT: "etcd",
+    ports = {PORT: "vault", CLUSTER_PORT: "cluster", 8300: "consul", 8301: "gossip"} | {
+        etcd.CLIENT_PORT: "etcd",
+        etcd.PEER_PORT: "etcd-peer",
     }
     server_pattern = f"-config={CONFIGURATION}"
     driver = "Python's http.client"

@@ -223,11 +223,7 @@ class ZooKeeper(System):
     program_names = ("zkServer.sh", SERVER_JAR, f"lib/{SERVER_JAR}")
     config_kinds = (ZOO_FILE,)
     store_nodes = "1 3 5"
-    ports = {
-        CLIENT_PORT: "client",
-        ELECTION_PORT: "zookeeper-vote",
-        QUORUM_PORT: "zookeeper-quorum",
-    }
+    ports = {CLIENT_PORT: "client", ELECTION_PORT: "election", QUORUM_PORT: "quorum"}
     server_pattern = "QuorumPeerMain"
     driver = Library("kazoo.version")
     client_timeout_s = 2

@@ -583,8 +583,7 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     err = system_access_configure(&file, header, &config, info);
     text_copy(config.name, sizeof config.name, file.builtin != NULL ? file.builtin->name : "");
 
-    /* The line "# ports: 6379=redis 7000=gossip" gives the protocol, or a name, for the packets
-     * of each port. */
+    /* The line "# ports: 6379=redis 7000=gossip" gives each port a label for its packets. */
     text_copy(config.ports, sizeof config.ports, system_file_value(&file, "ports").data);
 
     /* The jobs are in the order of `verbs`, so those before JOB_WRITE need no client.  The
