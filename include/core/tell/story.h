@@ -92,8 +92,6 @@ enum story_style {
     X(OWN_ROLE, "own-role", "·", FOLLOWER, 0)                                                      \
     X(DENY, "vote-refused", "✗", WARN, 0)                                                          \
     X(DENY_PRE_VOTE, "pre-vote-refused", "✗", WARN, 0)                                             \
-    X(DENY_REQUEST, "request-refused", "✗", WARN, 0) /* other than for a vote */                   \
-    X(RELENT, "agreed-after-all", "·", FOLLOWER, 0)  /* yes after a DENY, in the same candidacy */ \
     X(GIVE_UP, "gave-up", "✗", BAD, 0)                                                             \
     X(LEAD, "leads", "★", LEADER, IS_CONTEXT)                                                      \
     X(STILL_LEAD, "still-leads", "★", LEADER, 0)                                                   \
@@ -132,7 +130,7 @@ extern const struct story_info {
 /* What is known about why a step has happened. */
 enum story_reason {
     BECAUSE_UNKNOWN,
-    BECAUSE_OF_MESSAGE,     /* it followed the message `text` from `other`; DENY...: the answer */
+    BECAUSE_OF_MESSAGE,     /* it followed the message `text` from `other` */
     BECAUSE_OF_TIMER,       /* it followed the program's timer */
     BECAUSE_IT_SAYS,        /* `text` is the program's own explanation */
     BECAUSE_OF_VOTE,        /* DENY...: the vote for `other` is still valid */
@@ -205,7 +203,6 @@ struct story_candidacy {
     char request[EVENT_WORD_BYTES]; /* the type of message that it sent when it stood, or "" */
     struct node_set asked, reached; /* to whom it has sent that, and who has got it */
     struct node_set answered;       /* who has sent it anything */
-    struct node_set refusers;       /* whose last answer in its latest candidacy was a refusal */
 };
 
 /* What a story has to remember of a node, beyond its state.  Events are numbers. */

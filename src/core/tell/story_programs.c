@@ -6,10 +6,8 @@
  */
 #include "core/tell/story_programs.h"
 
-#include <string.h>
+#include <stddef.h>
 
-#include "core/base/json.h"
-#include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/election/elect.h"
@@ -86,7 +84,6 @@ static void on_candidate(struct story *self, const struct state *before,
                          const struct event *event) {
     const uint8_t node = event->node;
     struct story_candidacy *candidacy = &self->node[node].candidacy;
-    candidacy->refusers = SET_EMPTY;
 
     /* A node that is cut off from the leader keeps asking; that is no new incident. */
     if (self->over && !state_is_led(before, node, event->t_us) &&
@@ -195,17 +192,16 @@ static void on_voters(struct story *self, const struct state *before, const stru
         steps_add(self, before, STORY_VIEW, event->t_us, event->node)->list = event->voters;
 }
 
-/* Adds at a failure that the running programs are all plain followers, for it explains a silence
- * in the story. */
+/* Adds at a failure that all running programs are followers, since that explains a gap in the
+ * story.  A role with a name of the program's own may mean anything, so then nothing is added. */
 static void on_failure(struct story *self, const struct state *before, const struct event *event) {
     if (self->over || set_is_empty(state_awake(before)) ||
         steps_find_naming(self, STORY_NO_CANDIDATE, NODE_NONE, NODE_NONE) != NULL)
         return;
 
     for (uint8_t i = 0; i < before->elect.nodes; i++) {
-        const struct state_node *node = &before->node[i];
-        if (node->live &&
-            (node->role != ROLE_FOLLOWER || strstr(self->node[i].role, "candidate") != NULL))
+        const char *role = self->node[i].role;
+        if (before->node[i].live && role[0] != '\0' && !text_equal(role, "follower"))
             return;
     }
 
@@ -213,73 +209,6 @@ static void on_failure(struct story *self, const struct state *before, const str
 }
 
 /* ---- messages ---- */
-
-/* Returns a name in small letters, and without what separates its words. */
-static struct short_text plain_letters(const char *name) {
-    struct short_text plain = { { 0 } };
-    struct text letters = text_in(plain.data, sizeof plain.data);
-    for (const char *at = name; *at != '\0'; at++) {
-        const char small = (char)(*at | 32); /* of a letter, this bit makes a small one */
-        if (small >= 'a' && small <= 'z')
-            text_add_char(&letters, small);
-    }
-
-    return plain;
-}
-
-static bool says_no(const char *name) {
-    static const char *const parts[] = { "reject", "refus", "deny", "denied", "nack" };
-    for (size_t i = 0; i < COUNT_OF(parts); i++) {
-        if (strstr(name, parts[i]) != NULL)
-            return true;
-    }
-
-    return false;
-}
-
-static bool says_yes(const char *name) {
-    static const char *const words[] = { "ok", "yes", "success", "accept", "accepted", "vote" };
-    for (size_t i = 0; i < COUNT_OF(words); i++) {
-        if (text_equal(name, words[i]))
-            return true;
-    }
-
-    return strstr(name, "grant") != NULL;
-}
-
-enum { NO_ANSWER = -1 };
-
-/* Returns what a message says yes or no to, as the kind of step that tells of a no, or NO_ANSWER.
- * It must speak of a vote or a grant, and give that answer in a field ("granted": false, "reject":
- * true), or say no in its type ("vote_denied"). */
-static int answered_with(const struct event *event, bool is_yes) {
-    const struct short_text type = plain_letters(event->message_type);
-    const bool is_vote = strstr(type.data, "vote") != NULL;
-    const int vote = strstr(type.data, "prevote") != NULL ? STORY_DENY_PRE_VOTE : STORY_DENY;
-    if (is_vote && says_no(type.data))
-        return is_yes ? NO_ANSWER : vote;
-    if (!json_is_object(event->body))
-        return NO_ANSWER;
-
-    struct json_member member;
-    for (const char *at = event->body; json_next(&at, &member);) {
-        struct text written = text_local(EVENT_BODY_BYTES);
-        if (json_type_of(member.value) != JSON_BOOL)
-            continue;
-
-        json_string(member.name, &written);
-        const struct short_text name = plain_letters(written.data);
-        const bool is_true = member.value[0] == 't';
-        if (is_true == is_yes ? !says_yes(name.data) : !says_no(name.data))
-            continue;
-        if (is_vote || strstr(name.data, "vote") != NULL)
-            return vote;
-        if (strstr(name.data, "grant") != NULL)
-            return STORY_DENY_REQUEST;
-    }
-
-    return NO_ANSWER;
-}
 
 /* Notes a message that may be a candidate's request, or an answer to one. */
 static void note_output(struct story *self, const struct event *event) {
@@ -301,35 +230,6 @@ static void note_output(struct story *self, const struct event *event) {
     /* What it sends as it stands again has had no time to arrive. */
     if (candidacy->first > own->input.event && text_equal(candidacy->request, event->message_type))
         candidacy->asked = set_with(candidacy->asked, event->to);
-}
-
-static struct story_step make_answer(const struct state *before, const struct event *event,
-                                     enum story_kind kind) {
-    struct story_step step = steps_make(before, kind, event->t_us, event->to);
-    step.who = set_of(event->from);
-    step.reason = BECAUSE_OF_MESSAGE;
-    steps_quote(&step, event->message_type);
-    return step;
-}
-
-/* Adds a refusal.  One that comes too late to matter, to a node that leads already, is left out.
- * It may have answered an older request, so a yes that follows it is told, too. */
-static void on_send(struct story *self, const struct state *before, const struct event *event) {
-    struct node_set *refusers = &self->node[event->to].candidacy.refusers;
-    note_output(self, event);
-    if (self->over || before->node[event->to].role == ROLE_LEADER)
-        return;
-
-    const int refusal = answered_with(event, false);
-    if (refusal != NO_ANSWER) {
-        const struct story_step step = make_answer(before, event, refusal);
-        steps_add_refusal(self, before, &step);
-        if (refusal == STORY_DENY && before->node[event->to].role == ROLE_CANDIDATE)
-            *refusers = set_with(*refusers, event->from);
-    } else if (set_has(*refusers, event->from) && answered_with(event, true) == STORY_DENY) {
-        steps_insert(self, make_answer(before, event, STORY_RELENT));
-        *refusers = set_without(*refusers, event->from);
-    }
 }
 
 /* Notes what a program is handed.  `from` is NODE_NONE for its timer. */
@@ -359,7 +259,7 @@ void programs_story_event(struct story *self, const struct state *before,
                             before->subject->speaks_node_protocol && event->from < nodes &&
                             event->to < nodes && event->from != event->to;
     if (is_message && event->kind == EVENT_SEND)
-        on_send(self, before, event);
+        note_output(self, event);
     if (is_message && event->kind == EVENT_DELIVER)
         on_deliver(self, before, event);
 

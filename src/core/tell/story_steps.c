@@ -350,7 +350,7 @@ void steps_add_refusal(struct story *self, const struct state *state,
     if (known != NULL)
         steps_repeat(known, state, step->t_us);
     else if (newest != NULL && newest->node == step->node && newest->reason == step->reason &&
-             newest->other == step->other && text_equal(newest->text, step->text))
+             newest->other == step->other)
         steps_join(newest, state, step->who, step->t_us);
     else
         steps_insert(self, *step);

@@ -62,8 +62,6 @@ static const struct {
     [STORY_OWN_ROLE] = { "@: %", "@ {reports|report} the role %" },
     [STORY_DENY] = { "@ {refuses|refuse} $", "@ {refuses|refuse} to vote for $" },
     [STORY_DENY_PRE_VOTE] = { "@ {refuses|refuse} $", "@ {refuses|refuse} $'s pre-vote" },
-    [STORY_DENY_REQUEST] = { "@ {refuses|refuse} $", "@ {refuses|refuse} $'s request" },
-    [STORY_RELENT] = { "@ says yes to $", "@ now says yes to $" },
     [STORY_GIVE_UP] = { "$ gets no majority", "$ gives up: no majority in time" },
     [STORY_LEAD] = { "$ leads*", NULL },
     [STORY_STILL_LEAD] = { "$ still leads", NULL },
@@ -563,8 +561,6 @@ static void explain_arrow(const struct sentence *self) {
 
 static void add_reason(const struct sentence *self) {
     const struct story_step *step = self->step;
-    const bool is_answer = step->kind == STORY_DENY || step->kind == STORY_DENY_PRE_VOTE ||
-                           step->kind == STORY_DENY_REQUEST || step->kind == STORY_RELENT;
 
     if (step->kind == STORY_AGAIN)
         add_candidacies(self);
@@ -575,7 +571,7 @@ static void add_reason(const struct sentence *self) {
 
     switch ((enum story_reason)step->reason) {
     case BECAUSE_OF_MESSAGE:
-        sentence_expand(self, is_answer ? " (message \"%\")" : " after \"%\" from &");
+        sentence_expand(self, " after \"%\" from &");
         break;
     case BECAUSE_OF_TIMER:
         text_add(self->out, " when its timer fires");

@@ -665,17 +665,13 @@ def has_its_own_role(line):
     return line.became("role", lambda node: quotes(line.word, node.word))
 
 
-REFUSAL = r'(?: \(message "(?P<message>.*)"\)|: (?:its vote|their votes) for (?:OTHER|(?P<itself>itself)) (?:is|are) still valid|(?P<low>: .\'s term is not high enough))?'
+REFUSAL = r'(?:: (?:its vote|their votes) for (?:OTHER|(?P<itself>itself)) (?:is|are) still valid|(?P<low>: .\'s term is not high enough))?'
 
 
 @sentence("WHO refuses? NODE", "WHO refuses? (?P<vote>to vote) for NODE" + REFUSAL,
-          "WHO refuses? NODE's (?:(?P<pre_vote>pre-vote)|request)" + REFUSAL, rests_on="send drop")
+          "WHO refuses? NODE's (?P<pre_vote>pre-vote)" + REFUSAL, rests_on="send drop")
 def refuses(line):
-    def by_program(event):
-        says_no = re.search(r'(?i)(grant|ok|vote|accept|success|yes)\w*": ?false|(reject|refus|den[iy]|nack)', event.get("body", ""))
-        return event["event"] == "send" and event["to"] == line.node and line.message in (None, event["message"]) and says_no
-
-    def by_built_in(event):
+    def is_refusal(event):
         voter = line.world.before(event["seq"]).node[event["from" if event["event"] == "send" else "to"]]
         bound_to = line.who if line.itself else line.other
         if event["origin"] != line.node or (bound_to and (voter.voted_for != bound_to or voter.vote_until_us < event["t_us"])):
@@ -685,17 +681,9 @@ def refuses(line):
         return (event["message"] == "heartbeat" and event["from"] not in event["votes"] and not line.pre_vote and
                 (not line.low or event["term"] <= voter.term))
 
-    is_refusal = by_built_in if line.world.subject == "built-in" else by_program
     refusals = [event for event in line.events("send", "drop", since_us=TOGETHER_US) if is_refusal(event)]
     return any(event["t_us"] >= line.first_us for event in refusals) and \
         line.names({event["from" if event["event"] == "send" else "to"] for event in refusals})
-
-
-@sentence("WHO says yes to NODE", r'WHO now says yes to NODE(?: \(message "(?P<message>.*)"\))?', rests_on="send")
-def says_yes(line):
-    return any(event["to"] == line.node and line.names({event["from"]}) and line.message in (None, event["message"]) and
-               re.search(r'(?i)(grant|ok|vote|accept|success|yes)\w*": ?true|(reject|refus|den[iy]|nack)\w*": ?false', event.get("body", ""))
-               for event in line.events("send"))
 
 
 @sentence("NODE gets no majority", "NODE gives up: no majority in time", rests_on="role")
