@@ -28,7 +28,6 @@
 #define PHRASES(X)                                                                                 \
     X(LEADER, "leader")                                                                            \
     X(ELECTION, "election")                                                                        \
-    X(SAY, "say")           /* what does A say? */                                                 \
     X(BECOMES_LEADER, NULL) /* after the name of a node; NULL: as in a trace */                    \
     X(NO_LEADER_TO_KILL, "there is no leader to kill")                                             \
     X(NONE_ELECTED, "no leader was elected")                                                       \

@@ -10,7 +10,6 @@
 #include "core/tell/story.h"
 #include "core/tell/view.h"
 #include "core/tell/why.h"
-#include "core/tell/why_event.h"
 #include "core/tell/why_lines.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
@@ -40,11 +39,10 @@ struct subject_tell {
 
     /* ---- explanations ---- */
 
-    /* These take the place of situation_by_roles(), why_node_by_reports() and
-     * why_event_by_reports(), which they may call. */
+    /* Takes the place of situation_by_roles(), which it may call. */
     struct phrase (*situation)(const struct state *state, int64_t now_us, struct synopsis *out);
+    /* Fills the empty answer that the dashboard shows for a node. */
     void (*why_node)(const struct view *view, uint8_t node, int64_t now_us, struct why *out);
-    void (*why_event)(const struct state *before, const struct why_case *about, struct why *out);
     /* Names each lasting fault of its own that the node has, with node_faults_add(). */
     void (*node_faults)(const struct state *state, uint8_t node, bool is_brief, struct text *out);
 

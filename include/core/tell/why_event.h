@@ -14,10 +14,6 @@ struct why_case {
                                    carries the reason */
 };
 
-/* Every event has an answer.  `before` is the state before the cause, if there is one, or else
- * before the event. */
+/* Every event has an answer, unless the nodes are polled.  `before` is the state before the cause,
+ * if there is one, or else before the event. */
 void why_event(const struct state *before, const struct why_case *about, struct why *out);
-
-/* Adds, below the first line of an answer, what the trace shows where the rules are unknown: the
- * input that the node responded to, and the body of the message.  `state` is that `before`. */
-void why_event_by_reports(const struct state *state, const struct why_case *about, struct why *out);

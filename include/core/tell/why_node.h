@@ -8,7 +8,3 @@
 
 /* Fills *out with why the node leads at now_us, or why not.  The node must be one of the run. */
 void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out);
-
-/* Adds to an empty answer the status of a node whose rules are unknown, and what it has reported.
- */
-void why_node_by_reports(const struct view *view, uint8_t node, int64_t now_us, struct why *out);

@@ -33,6 +33,8 @@ enum key_when {
     IF_STDERR,    /* ... only write to stderr, or ... */
     IF_LOGS,      /* ... keep logs */
     IF_PACKETS,
+    IF_POLLED, /* the nodes are those of a real system or a service */
+    IF_NOT_POLLED,
     IF_CAN_RESTART,
     IF_CAN_COMPARE, /* with a second cluster */
     IF_CAN_SET_SPEED,

@@ -99,6 +99,16 @@ static enum err answer_moment(struct inquiry *self, const struct question *quest
 
 enum err explain_why(const struct history *history, int64_t end_us, const struct question *question,
                      struct text *out, struct err_info *info) {
+    if (history_newest(history)->header.subject->is_polled) {
+        const char *option = question->event > 0             ? "--set event"
+                             : question->at_us != TIME_NEVER ? "--at"
+                                                             : "--node";
+        return err_describe(info, ERR_USAGE,
+                            "%s: the trace of a real system does not record why its nodes act; "
+                            "give `explain` their logs instead",
+                            option);
+    }
+
     struct inquiry *self = history->first == 0 ? calloc(1, sizeof *self) : NULL;
     if (self == NULL)
         return ERR_NO_MEMORY;

@@ -21,6 +21,7 @@ struct question {
 };
 
 /* Adds the answer about a run that has ended at end_us.  ERR_USAGE if the run has no such event or
- * node; ERR_NO_MEMORY, also if the history has dropped events. */
+ * node, or is of a real system or a service; ERR_NO_MEMORY, also if the history has dropped events.
+ */
 enum err explain_why(const struct history *history, int64_t end_us, const struct question *question,
                      struct text *out, struct err_info *info);

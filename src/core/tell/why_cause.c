@@ -102,9 +102,6 @@ static void describe_win(const struct last_election *election, struct text *out)
 
 void why_cause(const struct view *view, uint8_t node, struct text *out) {
     const struct last_election *election = &view->last_election;
-    if (view->state->has_many_leaders)
-        return;
-
     if (!election->has_happened ||
         failovers_due_us(&view->state->availability.failovers) != TIME_PAST) {
         const struct story_step *fault = find_fault(&view->story, view->story.count);

@@ -16,7 +16,6 @@
 #include "core/election/timers.h"
 #include "core/tell/decision.h"
 #include "core/tell/event_words.h"
-#include "core/tell/subject_tell.h"
 #include "core/tell/why.h"
 #include "core/tell/why_lines.h"
 #include "core/tell/words.h"
@@ -596,8 +595,10 @@ static bool releases_messages(const struct cuts *before, const struct command *c
     return false;
 }
 
-void why_event_by_reports(const struct state *state, const struct why_case *about,
-                          struct why *out) {
+/* Adds what the trace shows where the rules are unknown: the input that the node responded to, and
+ * the body of the message. */
+static void why_event_by_reports(const struct state *state, const struct why_case *about,
+                                 struct why *out) {
     const struct event *event = about->event, *cause = about->cause, *sent = about->sent;
     const bool arrives = event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
     if (event->kind == EVENT_VIOLATION && event->property == PROPERTY_L1)
@@ -637,16 +638,13 @@ void why_event_by_reports(const struct state *state, const struct why_case *abou
 
 void why_event(const struct state *before, const struct why_case *about, struct why *out) {
     const struct event *event = about->event;
-    const struct subject_tell *tell = subject_tell_of(before->subject);
     const bool violation = event->kind == EVENT_VIOLATION;
     struct text says = text_local(WHY_TEXT_BYTES);
     *out = (struct why){ .rule = -1 };
     event_describe(event, &before->elect, &says);
     why_answer(out, "%s", says.data);
 
-    if (tell->why_event != NULL) {
-        tell->why_event(before, about, out);
-    } else if (before->subject->has_known_rules) {
+    if (before->subject->has_known_rules) {
         explain_election(before, about, out);
         mark_on_request(out);
     } else {

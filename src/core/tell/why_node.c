@@ -18,7 +18,6 @@
 #include "core/tell/why.h"
 #include "core/tell/why_lines.h"
 #include "core/tell/words.h"
-#include "core/trace/kinds.h"
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "core/trace/term.h"
@@ -289,7 +288,9 @@ static void add_voters(const struct state *state, uint8_t node, struct why *out)
                set_has(state->voters.outdated, node) ? "does not go by" : "has not agreed on");
 }
 
-void why_node_by_reports(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
+/* Adds the status of a program, and what it has reported. */
+static void why_node_by_reports(const struct view *view, uint8_t node, int64_t now_us,
+                                struct why *out) {
     const struct state *state = view->state;
     /* The program's last words on its role, its reason, what it stored and its error, with their
      * times; "" or TIME_PAST if it has given none. */
@@ -340,18 +341,13 @@ void why_node_by_reports(const struct view *view, uint8_t node, int64_t now_us, 
         why_fact(out, "follows", "%s since %s",
                  node_state->follows == node ? "itself" : node_name(leader),
                  words_moment(report->follows_us).data);
-    if (set_has(kinds_non_members(&state->voters.kinds), node))
-        why_fact(out, "kind", "%s", kind_words[kinds_of_node(&state->voters.kinds, node)]);
     add_voters(state, node, out);
     if (node_faults_any(state, node))
         why_fact(out, "fault", "%s", node_faults_describe(state, node, WHY_TEXT_BYTES).data);
     if (state->clock_offset_us[node] != 0)
         why_fact(out, "clock", "%s", short_offset(state->clock_offset_us[node]).data);
 
-    /* When it last heard from its leader.  Among packets only a few
-     * heartbeats have events, so it is left out there. */
-    if (!state->subject->sends_packets && leader != NODE_NONE &&
-        (node_state->live || node_state->heartbeat_us != TIME_PAST))
+    if (leader != NODE_NONE && (node_state->live || node_state->heartbeat_us != TIME_PAST))
         why_fact(out, "heard", "%s",
                  node_state->heartbeat_us == TIME_PAST
                      ? "never; another node told it"

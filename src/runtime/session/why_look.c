@@ -43,14 +43,11 @@ static bool concerns(const struct event *event, uint8_t node) {
 
 /* Is the event worth stopping at, at this level of detail?  A met expectation changes nothing,
  * and neither does following nobody or oneself.  The membership only follows a death or a
- * revival, and matters only under the quorum policy that uses it.  An event of the subject's own
- * about all nodes changes none of them. */
+ * revival, and matters only under the quorum policy that uses it. */
 static bool is_step(enum quorum_policy policy, const struct event *event, enum why_steps steps) {
     const bool follows = event->leader < NODES_MAX && event->leader != event->node;
     if (event->kind == EVENT_FOLLOW && !follows)
         return steps == WHY_STEPS_EACH;
-    if (event->kind == EVENT_OWN && (event->own_info->traits & OF_RING) != 0)
-        return steps != WHY_STEPS_TURNS;
     if (event->kind == EVENT_MEMBERSHIP)
         return policy == QUORUM_ACTIVE && steps != WHY_STEPS_TURNS;
 
@@ -254,9 +251,7 @@ void why_look(const struct history *history, struct moment *cursor, size_t numbe
     struct event event, cause, sent, answer;
     struct why_case about = { .event = history_get(history, number, &event) };
 
-    /* The steps of a node that is polled cannot be seen. */
-    const bool is_polled = history_newest(history)->header.subject->is_polled;
-    const size_t at = is_polled ? number : find_cause(history, number, &event, &cause);
+    const size_t at = find_cause(history, number, &event, &cause);
     if (at != number)
         about.cause = &cause;
 

@@ -61,6 +61,7 @@ const struct key key_bindings_full[] = {
       .rank = 7 },
     { "C", course_begin, .help = "begin the course", .rank = 8, .works = IF_CAN_RESTART },
     { "Enter", course_continue, .rank = 8 },
+    { "y", key_page, "why?", "quote a real node's log", .rank = 2, .works = IF_POLLED },
     { 0 },
 };
 

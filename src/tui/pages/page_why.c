@@ -1,4 +1,5 @@
-/* The sheet that answers "why?": why a node leads or does not, and why an event happened.
+/* The sheet that answers "why?": why a node leads or does not, and why an event happened.  Of a
+ * real system or a service it shows only what the node has logged.
  *
  * The answers are worked out once, when a key asks, and kept in `state`; the sheet only draws
  * them. */
@@ -12,7 +13,6 @@
 #include "core/trace/leaders.h"
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
-#include "core/trace/summary.h"
 #include "runtime/session/history.h"
 #include "runtime/session/why_look.h"
 #include "tui/draw/style.h"
@@ -26,7 +26,6 @@
 #include "core/tell/why_cause.h"
 #include "core/tell/why_node.h"
 #include "core/tell/words.h"
-#include "tui/subject_tui.h"
 #include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
@@ -43,6 +42,11 @@ static struct {
 
 static const char none_yet[] = "nothing has happened to this node yet";
 
+/* Does the trace show what caused an event?  It does not where nodes are only polled. */
+static bool explains_events(const struct dashboard *d) {
+    return !d->view->header.subject->is_polled;
+}
+
 /* Selects the node and works out why it leads or does not at the moment shown, and forgets the
  * event asked about before.  Of an election whose rules we do not know, it asks what the node
  * says. */
@@ -58,14 +62,15 @@ static void ask_status(struct dashboard *d, uint8_t node) {
     /* Scroll the sheet to its top. */
     page_sheet_state(d, &why_page)->top = 0;
     state.of_event.count = 0;
-    if (!subject_tui_of(d->view->header.subject)->hides_election)
+    if (explains_events(d))
         why_cause(d->view, node, &cause);
     why_node(d->view, node, d->now_us, &state.of_node);
     text_copy(state.event_heading, sizeof state.event_heading,
               playhead_none_before(d->playhead, none_yet));
-    if (!d->view->header.subject->has_known_rules)
-        text_addf(&question, "what does %s %s?", node_name(node),
-                  subject_phrase(d->view->header.subject, PHRASE_SAY));
+    if (!explains_events(d))
+        text_addf(&question, "what has %s logged?", node_name(node));
+    else if (!d->view->header.subject->has_known_rules)
+        text_addf(&question, "what does %s say?", node_name(node));
     else
         text_addf(&question, "why does %s%s lead?", node_name(node), leads ? "" : " not");
 }
@@ -92,7 +97,7 @@ static void ask_event(struct dashboard *d, size_t number) {
 static void ask_node(struct dashboard *d, uint8_t node) {
     const size_t end = dashboard_shown_events(d);
     ask_status(d, node);
-    if (end == 0)
+    if (end == 0 || !explains_events(d))
         return;
 
     const size_t last =
@@ -124,21 +129,18 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
 static bool open_why(struct dashboard *d) {
     const struct node_set leaders = state_leaders(d->view->state, d->now_us);
     const struct node_set electors = state_connected(d->view->state);
-    const struct node_set split = summary_split_brain_at(d->view->state, d->now_us);
+    const bool is_obvious = explains_events(d) && !dashboard_selected(d)->live;
     state.shows_rule = false;
 
     /* Several leaders can be explained only by the rules of the built-in election. */
     if (leaders_are_several(leaders) && d->view->header.subject->has_known_rules)
         ask_split(d, leaders);
-    else if (subject_tui_of(d->view->header.subject)->hides_election &&
-             leaders_are_several(split) && !set_has(split, d->selected))
-        ask_node(d, set_first(split));
 
     /* It is obvious why a node that is down does not lead.  The question is why its successor
      * does, or why the node that is most likely to be next does not yet. */
-    else if (set_count(leaders) == 1 && !dashboard_selected(d)->live)
+    else if (set_count(leaders) == 1 && is_obvious)
         ask_node(d, set_first(leaders));
-    else if (!set_is_empty(electors) && !dashboard_selected(d)->live)
+    else if (!set_is_empty(electors) && is_obvious)
         ask_node(d, set_first(electors));
     else
         ask_node(d, d->selected);
@@ -206,6 +208,8 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
 
     sheet_line(sheet, STYLE_DIM, text_temp("at %s", words_moment(state.shown_us).data));
     add(d, sheet, &state.of_node);
+    if (!explains_events(d))
+        return;
 
     /* An empty line between the two answers. */
     sheet->row++;
@@ -226,6 +230,8 @@ static void toggle_rule(struct dashboard *d) {
 
 /* Is there an event that was asked about?  If not, it tells the user so. */
 static bool has_event(struct dashboard *d) {
+    if (!explains_events(d))
+        return answer_refuse(d, "the events of a real system are not explained; e lists them");
     return history_has(&d->playhead->history, state.number) || answer_none_earlier(d, none_yet);
 }
 
@@ -269,9 +275,11 @@ static void go_there(struct dashboard *d) {
 static const struct key keys[] = {
     { "v", toggle_rule, "the rule",
       "show or hide the rule that decided, with all of its conditions", .works = IF_BUILTIN },
-    { "Enter", go_there, "go there", .help = "look at the cluster as it was then" },
+    { "Enter", go_there, "go there", .help = "look at the cluster as it was then",
+      .works = IF_NOT_POLLED },
     { "Left Right", other_event, "earlier, later",
-      "the event before or after; , and . stop at each message, too", .also = ", ." },
+      "the event before or after; , and . stop at each message, too", .also = ", .",
+      .works = IF_NOT_POLLED },
     { "Tab 1-9", other_node, "node", "ask about another node", .also = "0 S-Tab" },
     { 0 },
 };
@@ -281,7 +289,8 @@ const struct page why_page = {
     .title = "Why?",
     .kind = PAGE_SHEET,
     .yields_to_faults = true,
-    .key = { "y", key_page, "why?", "explain why this happened", .rank = 2 },
+    .key = { "y", key_page, "why?", "explain why this happened", .rank = 2,
+             .works = IF_NOT_POLLED },
     .keys = keys,
     .fill = fill,
     .open = open_why,

@@ -345,7 +345,7 @@ static bool describe_long_wait(const struct dashboard *d, struct text *out) {
 /* Appends which keys to press for this remedy, as in "; h heals the network" or "; 4 s resumes D",
  * where the digit selects the node.  Repairs are offered only where the user can act. */
 static void add_remedy(const struct dashboard *d, enum remedy remedy, struct text *out) {
-    if (remedy == REMEDY_ASK_WHY)
+    if (remedy == REMEDY_ASK_WHY && !d->view->header.subject->is_polled)
         text_add(out, "; y explains why");
     if (remedy == REMEDY_NONE || remedy == REMEDY_ASK_WHY)
         return;

@@ -167,6 +167,10 @@ static bool holds(const struct dashboard *d, enum key_when when) {
         return dashboard_has_logs(d);
     case IF_PACKETS:
         return state->subject->sends_packets;
+    case IF_POLLED:
+        return state->subject->is_polled;
+    case IF_NOT_POLLED:
+        return !state->subject->is_polled;
     case IF_PROCESSES:
         return state->subject->runs_command;
     case IF_CAN_RESTART:

@@ -96,7 +96,8 @@ TEST(the_key_of_a_page_is_not_taken_by_another) {
         if ((*page)->key.help == NULL || key_codes(&(*page)->key, codes) == 0)
             continue;
         const struct key *key = keymap_find(&d, codes[0]);
-        if (key != &(*page)->key && (key->press != key_page || key->help != NULL))
+        const bool has_rival_help = key->help != NULL && key->works == (*page)->key.works;
+        if (key != &(*page)->key && (key->press != key_page || has_rival_help))
             fail_msg("%s: %s is taken", (*page)->title, key->label);
     }
 }

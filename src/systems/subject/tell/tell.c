@@ -11,10 +11,11 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "core/trace/voters.h"
+#include "systems/subject/tell/log_lines.h"
+#include "systems/subject/tell/service_status.h"
 #include "systems/subject/tell/step_kinds.h"
 #include "systems/subject/tell/story_service.h"
-#include "systems/subject/tell/why_service.h"
-#include "systems/subject/tell/why_system.h"
+#include "systems/subject/tell/system_status.h"
 #include "systems/subject/tell/work_log.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/events.h"
@@ -178,10 +179,9 @@ const struct subject_tell system_tell = {
     .steps = system_steps,
     .story_event = service_story_event,
     .story_time = service_story_time,
-    .situation = why_system_situation,
-    .why_node = why_system_node,
-    .why_event = why_system_event,
-    .node_faults = why_system_faults,
+    .situation = system_situation,
+    .why_node = log_lines_why_node,
+    .node_faults = system_node_faults,
     .narrate_setup = narrate_system_setup,
     .narrate_event = narrate_system_event,
 };
@@ -191,10 +191,9 @@ const struct subject_tell service_tell = {
     .steps = system_steps,
     .story_event = service_story_event,
     .story_time = service_story_time,
-    .situation = why_service_situation,
-    .why_node = why_service_node,
-    .why_event = why_service_event,
-    .node_faults = why_system_faults,
+    .situation = service_situation,
+    .why_node = log_lines_why_node,
+    .node_faults = system_node_faults,
     .narrate_setup = narrate_service_setup,
     .narrate_event = narrate_service_event,
 };

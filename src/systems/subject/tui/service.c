@@ -15,7 +15,7 @@
 #include "core/trace/state.h"
 #include "core/trace/summary.h"
 #include "systems/subject/session/settings.h"
-#include "systems/subject/tell/why_service.h"
+#include "systems/subject/tell/service_status.h"
 #include "systems/subject/tell/work_log.h"
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/setup.h"
@@ -38,9 +38,9 @@ static bool is_store(const struct state *state, uint8_t node) {
 
 static void describe_node(const struct state *state, uint8_t node, int64_t now_us,
                           struct node_look *out) {
-    out->status = why_service_status(state, node, now_us);
+    out->status = service_node_status(state, node, now_us);
     out->look = look_of_status[out->status];
-    out->role = why_service_word(state, node, now_us);
+    out->role = service_node_word(state, node, now_us);
     out->log_name = is_store(state, node) ? "log" : "output";
     if (out->status == STATUS_FOLLOWER && is_store(state, node))
         out->look = (struct look){ STYLE_TITLE, "■", U'│' };
@@ -71,10 +71,10 @@ static int64_t vacant_for_us(const struct view *view, int64_t now_us,
 
 static enum style add_headline(const struct view *view, int64_t now_us, struct text *out) {
     const struct state *state = view->state;
-    const struct node_set workers = why_service_workers(state, now_us);
+    const struct node_set workers = service_workers(state, now_us);
     const struct node_set split = summary_split_brain_at(state, now_us);
-    const struct work_lock *vacant = why_service_vacant_lock(state, now_us);
-    const char *trouble = why_service_store_trouble(state, NULL);
+    const struct work_lock *vacant = service_vacant_lock(state, now_us);
+    const char *trouble = service_store_trouble(state, NULL);
     enum style style = STYLE_LEADER;
 
     if (!set_is_empty(split)) {
@@ -108,11 +108,11 @@ static enum style add_headline(const struct view *view, int64_t now_us, struct t
 /* Adds who works, how the store is, and whether work or belief is shown. */
 static void add_status(const struct view *view, int64_t now_us, struct strip *strip) {
     const struct state *state = view->state;
-    const struct node_set workers = why_service_workers(state, now_us);
+    const struct node_set workers = service_workers(state, now_us);
     const struct node_set split = summary_split_brain_at(state, now_us);
     const struct node_set copies = state_copies(state);
-    const struct work_lock *vacant = why_service_vacant_lock(state, now_us);
-    const char *trouble = why_service_store_trouble(state, NULL);
+    const struct work_lock *vacant = service_vacant_lock(state, now_us);
+    const char *trouble = service_store_trouble(state, NULL);
 
     if (!state_is_ready(state))
         strip_add(strip, 20, STYLE_WARN, "starting");
@@ -233,7 +233,7 @@ static void add_wait(struct panel *panel) {
     if (unanswered_us != TIME_NEVER)
         add_either(panel, STYLE_WARN, text_temp("waits for the store for %s", waited.data),
                    text_columns(brief) <= panel->cols ? brief : text_temp("waits %s", waited.data));
-    else if (why_service_is_cut_off(panel->view->state, node))
+    else if (service_is_cut_off(panel->view->state, node))
         add_either(panel, STYLE_WARN, "cannot reach the store",
                    panel->cols >= 18 ? "cannot reach store" : "✂ store");
     else
@@ -255,7 +255,7 @@ static void add_copy(struct panel *panel) {
         add_line(panel, STYLE_WARN, text_temp("exit status %u", (unsigned)log->exit_status[node]));
         add_line(panel, STYLE_DIM, log->last_words[node]);
     } else if (works) {
-        why_service_add_locks(state, node, panel->now_us, &locks);
+        service_add_locks(state, node, panel->now_us, &locks);
         add_end(panel, STYLE_LEADER, log->last_line[node]);
         add_line(panel, STYLE_PLAIN, locks.length > 0 ? text_temp("under %s", locks.data) : "");
     } else if (copy->worked_us == TIME_PAST) {
@@ -346,10 +346,10 @@ static bool work_can_come(const struct state *state) {
 static struct key_targets aim(const struct state *state, int64_t now_us, uint8_t selected) {
     const struct node_set copies = state_copies(state);
     const struct work *work = &system_state(state)->work;
-    const struct node_set holders = work_is_scheduled(work) ? work_leaders(work, now_us)
-                                                            : why_service_holders(state, 0, now_us);
+    const struct node_set holders =
+        work_is_scheduled(work) ? work_leaders(work, now_us) : service_holders(state, 0, now_us);
     const uint8_t leader =
-        set_first(set_is_empty(holders) ? why_service_workers(state, now_us) : holders);
+        set_first(set_is_empty(holders) ? service_workers(state, now_us) : holders);
     const uint8_t idle =
         set_has(copies, selected) || set_is_empty(copies) ? selected : set_first(copies);
 
@@ -365,9 +365,9 @@ static bool must_work(const struct state *state) {
     const struct node_set running = set_and(state_copies(state), state_awake(state));
     bool can_work = false;
     for (uint8_t node = 0; node < state->elect.nodes; node++)
-        can_work |= set_has(running, node) && !why_service_is_cut_off(state, node);
+        can_work |= set_has(running, node) && !service_is_cut_off(state, node);
 
-    return can_work && why_service_store_trouble(state, NULL) == NULL;
+    return can_work && service_store_trouble(state, NULL) == NULL;
 }
 
 static void describe_saved(const struct state *state, struct saved_run *out) {
@@ -395,7 +395,6 @@ const struct subject_tui service_tui = {
 
     .phrases[PHRASE_LEADER] = "working copy",
     .phrases[PHRASE_ELECTION] = "takeover",
-    .phrases[PHRASE_SAY] = "do",
     .phrases[PHRASE_BECOMES_LEADER] = "works, and so is the leader",
     .phrases[PHRASE_NO_LEADER_TO_KILL] = "no copy works; k kills the selected node",
     .phrases[PHRASE_NONE_ELECTED] = "no copy has begun to work",
