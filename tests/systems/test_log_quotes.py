@@ -3,6 +3,7 @@
 # workers: 3
 
 import json
+import re
 
 import pytest
 from lib import A_LEADS, FAIL, INCONCLUSIVE, PASS
@@ -110,3 +111,16 @@ def test_a_server_that_ends_with_its_disk_shows_its_status_and_its_error(cli):
     (line,) = cli.run(f"--client none {A_LEADS} -- {server}", scenario)["log_lines"]
 
     assert (line["node"], line["exit_status"], line["line"]) == ("B", 7, "odd: password=******")
+
+
+def test_y_shows_the_matched_lines_of_a_node_or_else_its_last_ones(cli):
+    server = """echo banner; echo "greeting from $NODE"
+    [ $NODE = B ] || echo '7:M 03 Mar 2025 01:00:00.100 * MASTER MODE enabled'
+    sleep 600"""
+    cli.write("server.sh", f"#!/bin/sh\n{server}\n")
+    run = cli.run(f"-n 2 --client none {A_LEADS} -- ./server.sh", "+5s expect role A leader\n")
+    cli.write("keys", "key y\nscreen a.txt\nkey 2\nscreen b.txt\n")
+    cli(f"{run.trace} --at 600s --no-terminal --size 80x24 --keys keys")
+
+    assert "MASTER MODE enabled" in cli.read("a.txt") and "banner" not in cli.read("a.txt")
+    assert re.search(r"B's last lines.*s +greeting from B.*s +banner", cli.read("b.txt"), re.S)

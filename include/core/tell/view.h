@@ -85,7 +85,7 @@ struct view {
     } type[VIEW_TYPES_MAX];          /* of programs' messages */
     char error[EVENT_TEXT_BYTES];    /* the last error of any program */
     int64_t error_us;
-    OWN_ROOM(21 * 1024); /* see subject_tell.view_event */
+    OWN_ROOM(38 * 1024); /* see subject_tell.view_event */
 };
 
 /* Starts an empty view.  The header is copied; `state` is borrowed, and the caller keeps it up

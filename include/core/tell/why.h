@@ -41,9 +41,9 @@ enum { WHY_LINES_MAX = 32, WHY_TEXT_BYTES = 400 };
 
 struct why_line {
     enum why_kind kind;
-    bool minor;        /* a guard that did not decide, or that nearly always holds */
-    bool on_request;   /* it is left out of the first answer: see why_make_plain() */
-    const char *label; /* NULL: that of its kind */
+    bool minor;      /* a guard that did not decide, or that nearly always holds */
+    bool on_request; /* it is left out of the first answer: see why_make_plain() */
+    char label[16];  /* "": that of its kind */
     char text[WHY_TEXT_BYTES];
 };
 

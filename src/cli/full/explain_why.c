@@ -34,7 +34,7 @@ static void add_answer(const struct inquiry *self, struct why *why, int64_t t_us
 
     text_addf(self->out, "%s  %s\n", words_moment(t_us).data, why->line[0].text);
     for (const struct why_line *line = why->line + 1; line < why->line + why->count; line++) {
-        const char *label = line->label != NULL ? line->label : why_kind_info[line->kind].label;
+        const char *label = line->label[0] != '\0' ? line->label : why_kind_info[line->kind].label;
         if (self->is_plain)
             text_addf(self->out, "  %s\n", line->text);
         else

@@ -14,7 +14,8 @@ void why_add(struct why *out, enum why_kind kind, const char *label, const char 
         return;
 
     struct why_line *line = &out->line[out->count++];
-    *line = (struct why_line){ .kind = kind, .label = label };
+    *line = (struct why_line){ .kind = kind };
+    text_copy(line->label, sizeof line->label, label != NULL ? label : "");
     struct text text = text_in(line->text, sizeof line->text);
     va_list arguments;
     va_start(arguments, format);

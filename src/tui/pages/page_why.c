@@ -167,7 +167,7 @@ static void add_in_full(const struct dashboard *d, struct sheet *sheet, const st
         /* The verdict takes the whole width, and a line may bring a label of its own. */
         if (line->kind == WHY_IS_SAYS)
             sheet_line(sheet, STYLE_TITLE, line->text);
-        else if (line->label != NULL)
+        else if (line->label[0] != '\0')
             sheet_add(sheet, STYLE_DIM, line->label, STYLE_PLAIN, line->text);
         else
             sheet_add(sheet, styles[line->kind], label, STYLE_PLAIN, line->text);

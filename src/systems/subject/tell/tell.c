@@ -16,6 +16,7 @@
 #include "systems/subject/tell/step_kinds.h"
 #include "systems/subject/tell/story_service.h"
 #include "systems/subject/tell/system_status.h"
+#include "systems/subject/tell/system_view.h"
 #include "systems/subject/tell/work_log.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/events.h"
@@ -174,8 +175,13 @@ static bool narrate_system_event(struct narration_sink *sink, const struct state
 
 /* ---- the tables ---- */
 
+static void take_view_event(struct view *view, const struct event *event) {
+    work_log_event(&system_view(view)->work, &system_state(view->state)->work, event);
+    log_lines_event(&system_view(view)->logs, event);
+}
+
 const struct subject_tell system_tell = {
-    .view_event = work_log_event,
+    .view_event = take_view_event,
     .steps = system_steps,
     .story_event = service_story_event,
     .story_time = service_story_time,
@@ -187,7 +193,7 @@ const struct subject_tell system_tell = {
 };
 
 const struct subject_tell service_tell = {
-    .view_event = work_log_event,
+    .view_event = take_view_event,
     .steps = system_steps,
     .story_event = service_story_event,
     .story_time = service_story_time,

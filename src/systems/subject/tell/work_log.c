@@ -6,10 +6,8 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/tell/view.h"
 #include "core/trace/event.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
 
 /* ---- taking events ---- */
@@ -87,9 +85,7 @@ static void keep_lock(struct work_log *self, const struct work *before, const st
                                  .kind = SPAN_GAP, .lock = number });
 }
 
-void work_log_event(struct view *view, const struct event *event) {
-    struct work_log *self = view_work_log(view);
-    const struct work *before = &system_state(view->state)->work;
+void work_log_event(struct work_log *self, const struct work *before, const struct event *event) {
     const enum event_kind kind = event->kind;
     const bool matters = system_event_kind(event) == SYSTEM_EVENT_WORK ||
                          system_event_kind(event) == SYSTEM_EVENT_EXIT || kind == EVENT_STOP ||

@@ -10,9 +10,7 @@
 #include <stdint.h>
 
 #include "core/base/node.h"
-#include "core/tell/view.h"
 #include "core/trace/event.h"
-#include "core/trace/subject.h"
 #include "systems/subject/trace/work.h"
 
 enum { WORK_LOG_SPANS_MAX = 512 };
@@ -35,11 +33,9 @@ struct work_log {
     char last_line[NODES_MAX][EVENT_TEXT_BYTES], last_words[NODES_MAX][EVENT_TEXT_BYTES];
     uint8_t exit_status[NODES_MAX];
 };
-OWN_FITS(struct work_log, struct view);
-#define view_work_log(view) OWN_DATA(struct work_log, view)
 
-/* Takes the next event, which the view's state does not include yet. */
-void work_log_event(struct view *view, const struct event *event);
+/* Takes the next event, which `before` does not include yet. */
+void work_log_event(struct work_log *self, const struct work *before, const struct event *event);
 
 /* What a copy did in some time.  Of several that apply, the last counts. */
 enum work_mark {

@@ -16,6 +16,7 @@
 #include "core/trace/summary.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/tell/service_status.h"
+#include "systems/subject/tell/system_view.h"
 #include "systems/subject/tell/work_log.h"
 #include "systems/subject/trace/jobs.h"
 #include "systems/subject/trace/setup.h"
@@ -244,7 +245,7 @@ static void add_copy(struct panel *panel) {
     const uint8_t node = panel->node;
     const struct state *state = panel->view->state;
     const struct work_copy *copy = &system_state(state)->work.copy[node];
-    const struct work_log *log = view_work_log(panel->view);
+    const struct work_log *log = &system_view(panel->view)->work;
     const bool works = panel->status == STATUS_LEADER;
     struct text locks = text_local(WORK_LOCKS_MAX * EVENT_WORD_BYTES);
     if (!set_has(state_awake(state), node))
@@ -307,7 +308,7 @@ static int mark_work(const struct view *view, uint8_t node, int64_t from_us, int
         [WORK_MARK_WORKS] = CELL_WORKS,     [WORK_MARK_OVERLAP] = CELL_OVERLAP,
     };
     const struct work *work = &system_state(view->state)->work;
-    return cells[work_log_mark(view_work_log(view), work, node, from_us, to_us, now_us)];
+    return cells[work_log_mark(&system_view(view)->work, work, node, from_us, to_us, now_us)];
 }
 
 void service_describe_bars(const struct view *view, struct bars *out) {
