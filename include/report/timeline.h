@@ -21,7 +21,6 @@
 enum lane_state {
     LANE_NONE,
     LANE_LEADER,
-    LANE_HEARSAY,
     LANE_POWERLESS,
     LANE_CANDIDATE,
     LANE_PRE_CANDIDATE,
@@ -37,7 +36,6 @@ enum lane_state {
     LANE_CUT_LINKS,
     LANE_HELD_LINKS,
     LANE_DOWNTIME,
-    LANE_NO_LEADER,
     LANE_SPLIT_BRAIN,
     LANE_TWO_CLAIMS,
     LANE_SERVED,

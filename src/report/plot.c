@@ -20,7 +20,6 @@
 static const struct lane_look usual_looks[LANE_STATE_COUNT] = {
     [LANE_NONE] = { "none", " ", "", BAR_FULL },
     [LANE_LEADER] = { "leader", "█", "leader", BAR_FULL },
-    [LANE_HEARSAY] = { "hearsay", "▓", "leader, as others say", BAR_FULL },
     [LANE_POWERLESS] = { "powerless", "▒", "claims to lead, but cannot act", BAR_FULL },
     [LANE_CANDIDATE] = { "candidate", "c", "candidate", BAR_MEDIUM },
     [LANE_PRE_CANDIDATE] = { "pre-candidate", "p", "pre-candidate", BAR_MEDIUM },
@@ -34,7 +33,6 @@ static const struct lane_look usual_looks[LANE_STATE_COUNT] = {
     [LANE_CUT_LINKS] = { "links", "\\", "some links are cut", BAR_FULL },
     [LANE_HELD_LINKS] = { "links", "‖", "some links are held", BAR_FULL },
     [LANE_DOWNTIME] = { "downtime", "░", "downtime", BAR_FULL },
-    [LANE_NO_LEADER] = { "downtime", "░", "some node misses a leader", BAR_FULL },
     [LANE_SPLIT_BRAIN] = { "split", "#", "split brain", BAR_FULL },
     [LANE_TWO_CLAIMS] = { "split", "#", "two nodes claim the lead", BAR_FULL },
     [LANE_SERVED] = { "writes", "━", "application served", BAR_LOW },
@@ -103,10 +101,10 @@ const struct lane_look *plot_look(const struct plot *self, enum lane_state state
 
 const char *plot_lane_name(const struct plot *self, int lane) {
     static const char *const others[] = { "network", "downtime", "split brain", "application" };
-    static const char *const of_logs[] = { "network", "no leader", "two claims", "" };
     if (lane < NODES_MAX)
         return self->names.of[lane];
-    return (has_wall_clock(self) ? of_logs : others)[lane - NODES_MAX];
+    return has_wall_clock(self) && lane == TIMELINE_SPLIT_BRAIN ? "two claims"
+                                                                : others[lane - NODES_MAX];
 }
 
 /* A walk along the stretches of a lane, from one column to the next. */

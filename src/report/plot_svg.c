@@ -495,9 +495,9 @@ void plot_svg_patterns(FILE *out) {
         const char *name, *path;
         int degrees;
     } patterns[] = {
-        { "down", "M3 0v6M0 3h6", 45 }, { "paused", "M3 0v6", 0 },   { "partition", "M3 0v6", 45 },
-        { "links", "M3 0v6", -45 },     { "hearsay", "M3 0v6", 45 }, { "mixed", "M0 3h6", 0 },
-        { "split", "M3 0v6", -45 },     { "lost", "M3 0v6", 45 },
+        { "down", "M3 0v6M0 3h6", 45 }, { "paused", "M3 0v6", 0 }, { "partition", "M3 0v6", 45 },
+        { "links", "M3 0v6", -45 },     { "mixed", "M0 3h6", 0 },  { "split", "M3 0v6", -45 },
+        { "lost", "M3 0v6", 45 },
     };
 
     fputs("<svg class=\"patterns\" width=\"0\" height=\"0\" aria-hidden=\"true\"><defs>\n", out);

@@ -19,8 +19,6 @@
     "follows  owner {who}; I am {me}\n"                                                            \
     "leads  I hold term {term}\n"                                                                  \
     "candidate  I run in term {term}\n"                                                            \
-    "missed  missed {who}\n"                                                                       \
-    "hears  heard {who}\n"                                                                         \
     "note  id={me}\n"                                                                              \
     "start  begins\n"                                                                              \
     "cause slow\n    says  it waited {long}\n    line  took {long}\n    advice  Look.\n"

@@ -25,7 +25,6 @@ enum { EXIT_SIGNAL_BASE = 128 }; /* ended by signal n: 128 + n */
     X(ERR_TRACE, EXIT_USAGE, "bad trace")                                                          \
     X(ERR_NO_START, EXIT_USAGE, "the nodes have not started")                                      \
     X(ERR_CUT_SHORT, EXIT_INCONCLUSIVE, "the trace was cut short")                                 \
-    X(ERR_NOT_UNDERSTOOD, EXIT_INCONCLUSIVE, "the logs were not understood")                       \
     X(ERR_BUDGET, EXIT_INCONCLUSIVE, "budget exhausted")                                           \
     X(ERR_BUSY, EXIT_INCONCLUSIVE, "the machine is too busy")                                      \
     X(ERR_NO_FD, EXIT_ENVIRONMENT, "no file descriptors left")                                     \

@@ -8,7 +8,7 @@
 struct log_reader;
 
 /* Reads a file (compressed or not), all files below a folder, or standard input ("-").  Files
- * without any time stamp are skipped, as is anything in a folder that is not a log.
+ * with neither a timestamp nor a known line are skipped, as is anything in a folder that is no log.
  * ERR_USAGE: it cannot be opened.  ERR_TRACE: it is not text, or is too large to unpack.
  * ERR_READ, and the errors of log_input_feed(). */
 enum err log_files_read(struct log_reader *self, const char *path, struct err_info *info);

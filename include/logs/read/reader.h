@@ -9,7 +9,6 @@
 
 struct facts;
 struct log_reader;
-struct mentions;
 
 /* A reader without rules.  Returns NULL if memory runs out. */
 struct log_reader *log_reader_open(void);
@@ -31,10 +30,3 @@ enum err log_reader_check(const struct log_reader *self, struct err_info *info);
 /* Returns all that was read, possibly no logs at all, or NULL if memory runs out.  The result lives
  * as long as the reader.  Call it once, when all inputs have ended. */
 const struct facts *log_reader_finish(struct log_reader *self);
-
-/* The lines that speak of leaders, in order of time; none if some rules understand the logs.  Call
- * it once, after reading.  Returns NULL if memory runs out. */
-const struct mentions *log_reader_mentions(struct log_reader *self);
-
-/* Saves the time of looking for those lines. */
-void log_reader_skip_mentions(struct log_reader *self);

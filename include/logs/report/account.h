@@ -6,8 +6,8 @@
 struct analysis;
 
 enum account_extent {
-    ACCOUNT_BRIEF, /* what matters most, in ANSWER_LINES_MAX lines of a terminal */
-    ACCOUNT_ALL,   /* every statement, and the merged timeline */
+    ACCOUNT_BRIEF, /* only the latest rows of each long list */
+    ACCOUNT_ALL,   /* every row */
 };
 
 /* Adds the answer.  If `picture` is not NULL, it draws who led when into that empty timeline, which

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "logs/report/account.h"
+struct analysis;
 
-/* Writes every statement; the extent only says whether the timeline is added. */
-void account_json_write(FILE *file, const struct analysis *analysis, enum account_extent extent);
+/* Writes every statement. */
+void account_json_write(FILE *file, const struct analysis *analysis);

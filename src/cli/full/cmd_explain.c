@@ -20,7 +20,6 @@
 #include "logs/report/account.h"
 #include "logs/report/account_json.h"
 #include "logs/report/one_line.h"
-#include "logs/report/unread.h"
 #include "report/command_line.h"
 #include "report/document.h"
 #include "report/files.h"
@@ -84,7 +83,7 @@ static enum err print_account(const struct analysis *analysis, const struct opti
     const enum account_extent extent =
         options_has(options, "verbose") ? ACCOUNT_ALL : ACCOUNT_BRIEF;
     if (options_is(options, "format", "json")) {
-        account_json_write(stdout, analysis, extent);
+        account_json_write(stdout, analysis);
         return ERR_NONE;
     }
 
@@ -130,20 +129,6 @@ static int tell_logs(const struct analysis *analysis, const struct options *opti
     if (code == EXIT_HOLDS && output.report.path_count > 0)
         code = report_account(analysis, &output.report);
     return code;
-}
-
-/* Of logs that were refused, prints the lines about leaders.  The refusal stands if a file was not
- * read at all, or if the options ask for something else. */
-static enum err tell_unread(const struct explain_input *input, const struct options *options,
-                            struct err_info *info) {
-    if (!input->has_read_logs || options_has(options, "group"))
-        return ERR_TRACE;
-
-    const enum unread_form as_text = options_has(options, "verbose") ? UNREAD_ALL : UNREAD_FEW;
-    const enum unread_form form = options_is(options, "format", "json") ? UNREAD_JSON : as_text;
-    const enum err err = unread_write(input->reader, form, stdout, info);
-    (void)fflush(stdout);
-    return err;
 }
 
 /* ---- traces ---- */
@@ -206,15 +191,7 @@ static int explain_main(const struct options *options) {
     };
     struct explain_input input;
     const enum err err = explain_input_open(&input, &request, &info);
-
-    int code;
-    if (err == ERR_NONE)
-        code = tell_input(&input, options);
-    else if (err == ERR_TRACE && input.reader != NULL)
-        code = exit_code_report(tell_unread(&input, options, &info), &info);
-    else
-        code = exit_code_report(err, &info);
-
+    const int code = err == ERR_NONE ? tell_input(&input, options) : exit_code_report(err, &info);
     explain_input_close(&input);
     return code;
 }

@@ -28,9 +28,6 @@
 static const struct results_kind *const kinds[] = { &scenario_results, &survey_results,
                                                     &test_results, NULL };
 
-/* Whether the lines that merely mention leaders are collected. */
-enum mentions_use { MENTIONS_SKIPPED, MENTIONS_COLLECTED };
-
 /* Can the path be read only once?  One that does not exist gets its error when it is opened. */
 static bool is_pipe(const char *path) {
     struct stat about;
@@ -190,7 +187,7 @@ static enum err read_pipe(struct explain_input *self, const struct explain_reque
 }
 
 static enum err read_logs(struct explain_input *self, const struct explain_request *request,
-                          enum mentions_use mentions, struct err_info *info) {
+                          struct err_info *info) {
     enum err err = logs_load(&self->reader, request->rules, info);
     const char *system = request->analysis.system;
     if (err == ERR_NONE && system != NULL && !log_reader_knows(self->reader, system))
@@ -198,8 +195,6 @@ static enum err read_logs(struct explain_input *self, const struct explain_reque
                             "--system: no system is called `%.40s`; without this option it is "
                             "recognised (ringleader help logs)",
                             system);
-    if (err == ERR_NONE && mentions == MENTIONS_SKIPPED)
-        log_reader_skip_mentions(self->reader);
 
     for (int i = 0; err == ERR_NONE && self->reader != NULL && i < request->path_count; i++) {
         const char *path = request->paths[i];
@@ -207,8 +202,7 @@ static enum err read_logs(struct explain_input *self, const struct explain_reque
                             : log_files_read(self->reader, path, info);
     }
 
-    self->has_read_logs = err == ERR_NONE && self->reader != NULL;
-    if (!self->has_read_logs)
+    if (err != ERR_NONE || self->reader == NULL)
         return err;
 
     err = log_reader_check(self->reader, info);
@@ -219,23 +213,6 @@ static enum err read_logs(struct explain_input *self, const struct explain_reque
     if (facts == NULL)
         return ERR_NO_MEMORY;
     return analysis_new(&self->analysis, facts, &request->analysis, info);
-}
-
-static enum err open_logs(struct explain_input *self, const struct explain_request *request,
-                          struct err_info *info) {
-    for (int i = 0; i < request->path_count; i++) {
-        if (is_pipe(request->paths[i]))
-            return read_logs(self, request, MENTIONS_COLLECTED, info);
-    }
-
-    /* Mentions are shown only if the logs are not understood, and it takes time to find them.  So
-     * files are read for them a second time. */
-    const enum err err = read_logs(self, request, MENTIONS_SKIPPED, info);
-    if (err != ERR_TRACE)
-        return err;
-
-    close_logs(self);
-    return read_logs(self, request, MENTIONS_COLLECTED, info);
 }
 
 /* ---- any input ---- */
@@ -268,7 +245,7 @@ enum err explain_input_open(struct explain_input *self, const struct explain_req
 
     enum err err = ERR_NONE;
     if (!self->is_of_traces)
-        err = has_results ? read_results(self, request, 0, info) : open_logs(self, request, info);
+        err = has_results ? read_results(self, request, 0, info) : read_logs(self, request, info);
     return self->is_of_traces && other != NULL ? refuse_mixture(other, "not a trace", info) : err;
 }
 

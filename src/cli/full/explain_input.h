@@ -33,13 +33,12 @@ struct explain_input {
     struct results results; /* their sum; it has no kind unless the operands are saved results */
 
     struct log_reader *reader;
-    bool has_read_logs; /* all of them, whether or not they were understood */
     struct analysis *analysis;
 };
 
 /* Lists the traces, also those in a kept folder; or adds up the results; or reads and analyses the
- * logs.  Logs that are refused with ERR_TRACE stay in self->reader.  ERR_USAGE for a scenario, and
- * for traces among logs.  Close it after an error, too. */
+ * logs.  ERR_TRACE: no rules fit the logs.  ERR_USAGE for a scenario, and for traces among
+ * logs.  Close it after an error, too. */
 enum err explain_input_open(struct explain_input *self, const struct explain_request *request,
                             struct err_info *info);
 void explain_input_close(struct explain_input *self);

@@ -3,16 +3,15 @@
 
 #include <stdlib.h>
 
+#include "logs/analyse/changes.h"
 #include "logs/analyse/clocks.h"
 #include "logs/analyse/findings.h"
 #include "logs/analyse/groups.h"
-#include "logs/analyse/incidents.h"
 #include "logs/analyse/leads.h"
 #include "logs/analyse/nodes.h"
 #include "logs/analyse/system.h"
-#include "logs/analyse/troubles.h"
+#include "logs/analyse/problems.h"
 #include "logs/analyse/writers.h"
-#include "logs/read/string_pool.h"
 
 static enum err outcome(const struct analysis *self, struct err_info *info) {
     if (self->lacks_memory)
@@ -45,8 +44,8 @@ static enum err take_steps(struct analysis *self, const struct analysis_options 
         return err;
 
     leads_find(self);
-    incidents_complete(self);
-    troubles_find(self);
+    changes_find(self);
+    problems_find(self);
     return outcome(self, info);
 }
 
@@ -68,8 +67,8 @@ void analysis_free(struct analysis *self) {
     free(self->other_groups.data);
     free(self->entries.data);
     free(self->leads.data);
-    free(self->incidents.data);
-    free(self->troubles.data);
-    pool_free(&self->names);
+    free(self->overlaps.data);
+    free(self->changes.data);
+    free(self->problems.data);
     free(self);
 }

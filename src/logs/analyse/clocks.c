@@ -70,6 +70,10 @@ static void assign_clocks(struct analysis *self) {
 static bool list_ends(struct aligner *self) {
     LIST_EACH (const struct log_entry, entry, &self->analysis->entries) {
         const struct log_rule *rule = entry->fact->rule;
+        if (!entry->fact->has_time || entry->node == NOBODY ||
+            self->analysis->nodes[entry->node].is_mixed)
+            continue;
+
         const struct message_end sending = { entry, rule->sends, .arrives = false };
         const struct message_end arrival = { entry, rule->receives, .arrives = true };
         if ((sending.name[0] != '\0' && !list_add(&self->ends, sending)) ||
@@ -247,8 +251,10 @@ static int by_order(const void *left, const void *right) {
 
 static void sort_entries(struct analysis *self) {
     const struct log_entry *previous[NOBODY + 1] = { NULL };
-    for (uint8_t node = 0; node < self->node_count; node++)
-        self->nodes[node].states_role = (struct span){ TIME_NEVER, TIME_PAST };
+    for (uint8_t node = 0; node < self->node_count; node++) {
+        self->nodes[node].covered.from_us -= self->clocks[node].ahead_us;
+        self->nodes[node].covered.to_us -= self->clocks[node].ahead_us;
+    }
 
     LIST_EACH (struct log_entry, entry, &self->entries) {
         const int64_t ahead_us = entry->clock != NOBODY ? self->clocks[entry->clock].ahead_us : 0;
@@ -258,12 +264,6 @@ static void sort_entries(struct analysis *self) {
         entry->order_us = entry->at_us;
         if (before != NULL && before->log == entry->log)
             entry->order_us = time_max(entry->at_us, before->order_us);
-
-        if (entry->node != NOBODY && !entry->by_sentinel && entry_means(entry, MEANS_ROLE)) {
-            struct span *span = &self->nodes[entry->node].states_role;
-            span->from_us = time_min(span->from_us, entry->at_us);
-            span->to_us = time_max(span->to_us, entry->at_us);
-        }
     }
 
     list_sort(&self->entries, by_order);
@@ -286,25 +286,31 @@ void clocks_merge(struct analysis *analysis) {
     sort_entries(analysis);
 }
 
-/* The error of the difference of two entries' clocks; TIME_NEVER if no messages compare them. */
-static int64_t error_between_us(const struct analysis *self, const struct log_entry *a,
-                                const struct log_entry *b) {
-    if (a->clock == b->clock)
-        return 0;
-    return time_plus(self->clocks[a->clock].within_us, self->clocks[b->clock].within_us);
+/* The error of the difference of two clocks; TIME_NEVER if no messages compare them. */
+static int64_t error_between_us(const struct analysis *self, uint8_t a, uint8_t b) {
+    return a == b ? 0 : time_plus(self->clocks[a].within_us, self->clocks[b].within_us);
 }
 
-int64_t clocks_doubt_us(const struct analysis *analysis, const struct log_entry *a,
-                        const struct log_entry *b) {
-    if (a->clock == b->clock)
-        return 0;
-    return time_max(analysis->clocks[a->clock].doubt_us, analysis->clocks[b->clock].doubt_us);
+/* How far two clocks are known to be in doubt. */
+static int64_t doubt_between_us(const struct analysis *self, uint8_t a, uint8_t b) {
+    return a == b ? 0 : time_max(self->clocks[a].doubt_us, self->clocks[b].doubt_us);
+}
+
+bool clocks_are_compared(const struct analysis *analysis, uint8_t a, uint8_t b) {
+    return error_between_us(analysis, a, b) != TIME_NEVER;
+}
+
+bool clocks_order_is_unknown(const struct analysis *analysis, uint8_t a, uint8_t b) {
+    const struct log_node *one = &analysis->nodes[a], *other = &analysis->nodes[b];
+    return one->has_time && other->has_time && !clocks_are_compared(analysis, a, b) &&
+           (one->covered.to_us < other->covered.from_us ||
+            other->covered.to_us < one->covered.from_us);
 }
 
 struct interval clocks_interval(const struct analysis *analysis, const struct log_entry *from,
                                 const struct log_entry *until) {
     const int64_t length_us = time_max(until->at_us - from->at_us, 0);
-    const int64_t error_us = error_between_us(analysis, from, until);
+    const int64_t error_us = error_between_us(analysis, from->clock, until->clock);
     const bool crosses_step =
         from->node == until->node &&
         (from->clock != until->clock ||
@@ -312,8 +318,8 @@ struct interval clocks_interval(const struct analysis *analysis, const struct lo
 
     return (struct interval){
         .is_known = !crosses_step &&
-                    length_us >= DOUBTS_PER_INTERVAL * clocks_doubt_us(analysis, from, until),
-        .assumes_clocks = error_us == TIME_NEVER,
+                    length_us >=
+                        DOUBTS_PER_INTERVAL * doubt_between_us(analysis, from->clock, until->clock),
         .length_us = length_us,
         .error_us = time_max(entry_grain_us(from), entry_grain_us(until)) +
                     (error_us != TIME_NEVER ? error_us : 0),

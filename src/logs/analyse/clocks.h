@@ -7,9 +7,13 @@
  * The lines that a node wrote into one log keep their order. */
 void clocks_merge(struct analysis *analysis);
 
-/* How far the clocks of two entries are known to be in doubt; 0 if they are the same. */
-int64_t clocks_doubt_us(const struct analysis *analysis, const struct log_entry *a,
-                        const struct log_entry *b);
+/* Do messages in both directions compare these clocks, or are they the same?  The first clock of a
+ * node has the index of that node. */
+bool clocks_are_compared(const struct analysis *analysis, uint8_t a, uint8_t b);
+
+/* Do the logs of these nodes cover different times, by clocks that were not compared?  Then either
+ * may be the earlier one. */
+bool clocks_order_is_unknown(const struct analysis *analysis, uint8_t a, uint8_t b);
 
 /* The time from one entry to another; 0 if their stamps are the other way round. */
 struct interval clocks_interval(const struct analysis *analysis, const struct log_entry *from,

@@ -15,8 +15,8 @@ struct group {
 
 typedef LIST(struct group) group_list;
 
-/* A node is in the shard of the first node that it follows or notes, or that notes the same {key}.
- * It stays there, so that a node which moves does not make one shard of two. */
+/* A node is in the shard of the first node that it follows or notes, or that has the same {key}
+ * or leader.  It stays there, so that a node which moves does not join two shards. */
 static void find_shards(const struct analysis *self, uint8_t shard_of[LOG_NODES_MAX]) {
     const char *keys[LOG_NODES_MAX] = { NULL };
     bool has_shard[LOG_NODES_MAX] = { false };
@@ -27,7 +27,8 @@ static void find_shards(const struct analysis *self, uint8_t shard_of[LOG_NODES_
         if (!entry_means(entry, MEANS(FOLLOWS) | MEANS(NOTE)))
             continue;
 
-        const char *key = entry->fact->names.key;
+        const struct fact_names *names = &entry->fact->names;
+        const char *key = names->key[0] != '\0' || entry->who != NOBODY ? names->key : names->who;
         uint8_t mate = entry->who;
         for (uint8_t node = 0; node < self->node_count; node++) {
             if (key[0] != '\0' && node != entry->node && keys[node] == key)

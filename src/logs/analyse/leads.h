@@ -3,5 +3,5 @@
 
 #include "logs/analyse/findings.h"
 
-/* Finds the leads, and the incidents that begin with a line that misses or ends one. */
+/* Finds the leads and their overlaps, and sets `ends_lead` and `in_shutdown` of the entries. */
 void leads_find(struct analysis *analysis);

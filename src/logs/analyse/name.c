@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "core/base/text.h"
-#include "logs/read/words.h"
 
 enum { ID_DIGITS_MIN = 8 };
 
@@ -18,7 +17,8 @@ enum name_kind name_kind_of(const char *name) {
 
     const struct slice host = name_host(name);
     const bool is_ipv6 = memchr(host.data, ':', host.length) != NULL;
-    return is_ipv6 || word_is_address(host) ? NAME_ADDRESS : NAME_HOST;
+    const bool is_ipv4 = host.length > 0 && strspn(host.data, "0123456789.") >= host.length;
+    return is_ipv6 || is_ipv4 ? NAME_ADDRESS : NAME_HOST;
 }
 
 struct slice name_host(const char *name) {

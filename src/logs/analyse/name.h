@@ -5,7 +5,6 @@
 
 #include "logs/read/slice.h"
 
-/* The most readable kind is the last. */
 enum name_kind { NAME_NUMBER, NAME_ID, NAME_LOOPBACK, NAME_ADDRESS, NAME_HOST };
 
 enum name_kind name_kind_of(const char *name);

@@ -3,5 +3,5 @@
 
 #include "logs/analyse/findings.h"
 
-/* Sets `who` of the entries, adds the leaders that have no log, and finds which nodes differ. */
+/* Sets `who` of the entries, and `shares_name` of the nodes. */
 void nodes_find(struct analysis *analysis);

@@ -140,6 +140,15 @@ static bool applies(const struct log_system *system, const struct log_rule *rule
                                    (of_node && rules_among(rule->system, system->borrows)));
 }
 
+/* If one rule says that a line is a sentinel's, that holds for the later facts of the line. */
+static uint32_t inherited_meaning(const struct analysis *self, const struct log_entry *entry) {
+    if (self->entries.count == 0)
+        return 0;
+
+    const struct log_entry *before = &self->entries.data[self->entries.count - 1];
+    return entry_same_line(before, entry) ? before->means & MEANS(SENTINEL) : 0;
+}
+
 static enum err add_entries(struct analysis *self, const struct log *log, struct err_info *info) {
     const bool of_node = is_of_node(self, log);
     for (size_t i = 0; i < log->fact_count; i++) {
@@ -158,9 +167,10 @@ static enum err add_entries(struct analysis *self, const struct log *log, struct
         if ((rule->means & MEANS(PRODUCT)) != 0 && rule->words[0] != '\0')
             self->title = rule->words;
 
-        const struct log_entry entry = {
+        struct log_entry entry = {
             .fact = fact,
             .log = log,
+            .writer = log->source[0] != '\0' ? log->source : log->stem,
             .group = fact->names.group,
             .at_us = fact->line.at.from_us,
             .means = rule->means,
@@ -169,6 +179,7 @@ static enum err add_entries(struct analysis *self, const struct log *log, struct
             .who = NOBODY,
             .clock = NOBODY,
         };
+        entry.means |= inherited_meaning(self, &entry);
         if (!list_add(&self->entries, entry))
             return ERR_NO_MEMORY;
     }

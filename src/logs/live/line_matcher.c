@@ -163,7 +163,7 @@ static bool outranks(const struct candidate *a, const struct candidate *b) {
 
 /* Returns false if memory runs out. */
 static bool find_best(struct line_matcher *self, struct slice text, struct candidate *best) {
-    matcher_begin(self->matcher, text, false);
+    matcher_begin(self->matcher, text);
 
     for (const struct slice *part; (part = matcher_next(self->matcher)) != NULL;) {
         struct candidate next = { .part = *part };
@@ -258,7 +258,7 @@ bool line_matcher_match(struct line_matcher *self, const char *line, size_t leng
 
     struct log_line read;
     struct candidate best = { .class = MATCH_NONE };
-    line_read(&self->buffers, matcher_vocabulary(self->matcher), loaded, READ_QUICKLY, &read);
+    line_read(&self->buffers, matcher_writer_keys(self->matcher), loaded, &read);
     if (read.kind != LINE_MESSAGE)
         return true;
     if (!find_best(self, read.text, &best))

@@ -51,7 +51,10 @@ void builder_add_stamp(struct builder *self, struct span at, uint64_t line_no, s
         const bool goes_forward = count_step(forward, &line, &self->last);
         if (forward->all > back->all ? goes_back : goes_forward)
             self->series_count = 0;
+        self->covered.from_us = time_min(self->covered.from_us, at.from_us);
+        self->covered.to_us = time_max(self->covered.to_us, at.to_us);
     } else {
+        self->covered = at;
         LIST_EACH (struct fact, fact, &self->facts)
             fact->line.at = at;
     }
@@ -68,25 +71,26 @@ enum stance {
     STANCE_EVENT,
     STANCE_LEADS,
     STANCE_FOLLOWS,
-    STANCE_HEARS,
-    STANCE_MISSES
+    STANCE_NAMES, /* it may be the leader itself */
+    STANCE_MISSES,
+    STANCE_STANDS_BY, /* with or without a leader */
 };
 
 static enum stance stance_of(const struct log_rule *rule) {
-    const uint32_t events = MEANS(LEADER) | MEANS_LED | MEANS(START) | MEANS(STOP) | MEANS(CRASHED);
-    if ((rule->means & events) != 0)
+    if ((rule->means & MEANS_EVENT) != 0)
         return STANCE_EVENT;
     if ((rule->means & MEANS(LEADS)) != 0)
         return STANCE_LEADS;
-    if ((rule->means & (MEANS_NO_LEADER | MEANS(MISSED))) != 0)
+    if ((rule->means & MEANS_NO_LEADER) != 0)
         return STANCE_MISSES;
-    if ((rule->means & MEANS_ROLE) != 0)
+    if ((rule->means & MEANS(FOLLOWS)) != 0)
         return STANCE_FOLLOWS;
-    return (rule->means & (MEANS_WHO_LEADS | MEANS(HEARS))) != 0 ? STANCE_HEARS : STANCE_NONE;
+    if ((rule->means & MEANS(FOLLOWER)) != 0)
+        return STANCE_STANDS_BY;
+    return (rule->means & MEANS_WHO_LEADS) != 0 ? STANCE_NAMES : STANCE_NONE;
 }
 
-/* Does a fact end the series of an older one? */
-static bool interrupts(const struct fact *fact, const struct fact *older) {
+bool builder_interrupts(const struct fact *fact, const struct fact *older) {
     const enum stance now = stance_of(fact->rule), then = stance_of(older->rule);
     if (fact->rule == older->rule && fact_names_differ(fact->names.me, older->names.me))
         return true;
@@ -97,12 +101,16 @@ static bool interrupts(const struct fact *fact, const struct fact *older) {
         return now == STANCE_EVENT;
     if (then == STANCE_NONE)
         return now != STANCE_MISSES;
+    if (then == STANCE_EVENT)
+        return true;
+    if (now == STANCE_STANDS_BY || then == STANCE_STANDS_BY)
+        return now == STANCE_LEADS || then == STANCE_LEADS;
     if (now == STANCE_MISSES || then == STANCE_MISSES)
         return now != then;
 
     const bool both_name =
         (fact->rule->means & MEANS_WHO_LEADS) != 0 && (older->rule->means & MEANS_WHO_LEADS) != 0;
-    return (now != then && now != STANCE_HEARS && then != STANCE_HEARS) ||
+    return (now != then && now != STANCE_NAMES && then != STANCE_NAMES) ||
            (both_name && fact_names_differ(fact->names.who, older->names.who));
 }
 
@@ -110,7 +118,8 @@ static bool repeats(const struct builder *self, const struct series *series,
                     const struct fact *fact) {
     const struct fact *first = &self->facts.data[series->first];
     const struct fact_names *a = &first->names, *b = &fact->names;
-    if (first->rule != fact->rule || a->me != b->me || a->who != b->who || a->group != b->group)
+    if (first->rule != fact->rule || a->me != b->me || a->who != b->who || a->group != b->group ||
+        first->has_time != fact->has_time)
         return false;
     if (rule_only_declares(fact->rule))
         return a->as == b->as && a->key == b->key;
@@ -120,9 +129,9 @@ static bool repeats(const struct builder *self, const struct series *series,
         latest->times == UINT32_MAX)
         return false;
 
-    /* The worst line of a trouble is kept.  A node that campaigns in vain counts up its term. */
+    /* The worst line of a problem is kept.  A node that campaigns in vain counts up its term. */
     if (fact->rule->cause != NULL)
-        return fact->long_us <= first->long_us;
+        return fact->long_us <= first->long_us && fact_compare_subjects(first, fact) == 0;
     return first->term == fact->term || (fact->rule->means & (MEANS(LEADS) | MEANS_WHO_LEADS)) == 0;
 }
 
@@ -148,7 +157,7 @@ static bool add_repetition(struct builder *self, struct series *series, struct f
 static void begin_series(struct builder *self, const struct fact *fact) {
     int kept = 0;
     for (int i = self->series_count == SERIES_MAX; i < self->series_count; i++) {
-        if (!interrupts(fact, &self->facts.data[self->series[i].first]))
+        if (!builder_interrupts(fact, &self->facts.data[self->series[i].first]))
             self->series[kept++] = self->series[i];
     }
 
@@ -162,8 +171,7 @@ bool builder_add_fact(struct builder *self, struct fact fact, struct pool *texts
     fact.steps_back = self->against[OLDEST_FIRST].count;
     fact.steps_forward = self->against[NEWEST_FIRST].count;
 
-    /* In a paste, equal lines may be those of different nodes. */
-    for (int i = self->series_count; self->lines > PASTE_LINES_MAX && i-- > 0;) {
+    for (int i = self->series_count; i-- > 0;) {
         if (repeats(self, &self->series[i], &fact))
             return add_repetition(self, &self->series[i], fact, texts);
     }
@@ -187,6 +195,7 @@ static void move(struct span *span, int64_t by_us) {
 
 void builder_shift(struct builder *self, int64_t by_us) {
     move(&self->last.at, by_us);
+    move(&self->covered, by_us);
     LIST_EACH (struct fact, fact, &self->facts)
         move(&fact->line.at, by_us);
 }
@@ -210,6 +219,8 @@ void builder_take(struct builder *self, enum direction direction, struct log *ou
     }
 
     list_sort(&self->facts, by_position);
+    out->has_time = self->stamped;
+    out->covered = self->covered;
     out->facts = self->facts.data;
     out->fact_count = self->facts.count;
     out->steps_back = steps->count;

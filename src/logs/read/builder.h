@@ -38,19 +38,23 @@ struct builder {
     LIST(struct fact) facts;
     struct series series[SERIES_MAX]; /* that no line has interrupted, the oldest first */
     int series_count;
-    uint64_t lines;        /* of this process so far, which the owner counts */
     const char *kept_text; /* the last one copied, which the facts of one line share */
     bool stamped;          /* it has had a line with a stamp … */
     struct held_line last; /* … and this is the last */
+    struct span covered;   /* by all stamps */
     struct contrary_steps against[DIRECTION_COUNT];
 };
 
-/* Takes note of a line with a stamp.  Its facts, and those of lines without one, get its time. */
+/* Takes note of a line with a stamp, before its facts are added. */
 void builder_add_stamp(struct builder *self, struct span at, uint64_t line_no, struct slice text);
 
 /* Adds a fact that lacks only its time and its steps.  Its text is copied into `texts`.  Returns
  * false if memory runs out. */
 bool builder_add_fact(struct builder *self, struct fact fact, struct pool *texts);
+
+/* Does a fact show a change since an older one of the same process?  Then a later line that equals
+ * the older one is no mere repetition. */
+bool builder_interrupts(const struct fact *fact, const struct fact *older);
 
 /* Adds by_us to every time so far, when a later line has revealed the true year or zone. */
 void builder_shift(struct builder *self, int64_t by_us);

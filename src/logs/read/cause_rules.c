@@ -48,7 +48,7 @@ static enum err begin_block(const struct block_line *self, enum cause_kind kind)
 }
 
 /* Finds the first field of a sentence that a pattern with these `fields` cannot fill; or NULL.  The
- * writer is always known, and {who} may be the node that the writer last looked for. */
+ * writer is always known, and a missing {who} becomes "another node". */
 static const char *find_unfilled(const char *sentence, unsigned fields) {
     static const struct {
         const char *name;

@@ -42,7 +42,7 @@ static inline bool fact_names_differ(const char *a, const char *b) {
 
 /* A line as evidence. */
 struct quote {
-    struct span at;   /* as wide as its stamp is coarse; without one, that of the line before it */
+    struct span at;   /* as wide as its stamp is coarse */
     uint64_t number;  /* in its file, from 1 */
     const char *text; /* a readable part of it, without passwords */
 };
@@ -50,6 +50,7 @@ struct quote {
 /* A line that matches a rule. */
 struct fact {
     struct quote line;
+    bool has_time; /* else `line.at` is that of a stamp nearby, and serves only for sorting */
     const struct log_rule *rule;
     struct fact_names names;
     int64_t long_us;        /* {long}, {ms}, {s}; -1 */
@@ -60,6 +61,23 @@ struct fact {
     uint32_t steps_back;    /* how often the stamps of its log have run backwards before it */
     uint32_t steps_forward; /* what that is made from if the file has its newest line first */
 };
+
+/* Compares what the sentences of two problems name besides the writer: a peer, a group or a key.
+ * Both facts must have the same sentence.  The order is arbitrary but fixed. */
+static inline int fact_compare_subjects(const struct fact *a, const struct fact *b) {
+    const char *const fields[][3] = {
+        { "{who}", a->names.who, b->names.who },
+        { "{as}", a->names.as, b->names.as },
+        { "{group}", a->names.group, b->names.group },
+        { "{key}", a->names.key, b->names.key },
+    };
+    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
+        if (fields[i][1] != fields[i][2] && rule_says(a->rule, fields[i][0]))
+            return strcmp(fields[i][1], fields[i][2]);
+    }
+
+    return 0;
+}
 
 /* Two lines in a row whose stamps run backwards. */
 struct log_step {
@@ -72,33 +90,20 @@ static inline int64_t log_step_us(const struct log_step *step) {
 
 /* What one process wrote into one file.  Its names are interned. */
 struct log {
-    const char *path;   /* as it was given or found; "stdin" */
-    const char *stem;   /* the part of the path that distinguishes it from the others */
-    const char *source; /* who wrote it, if the lines say so (syslog's host, `redis-1 | `); "" */
-    bool is_paste; /* its stem would fit any member, so its file may have the lines of several */
-    uint32_t excerpt, pid;    /* as in `struct excerpts` */
-    uint32_t file;            /* the index of its file; rotated parts are in order */
-    bool follows_hole;        /* the rotated part before it is missing */
-    bool zoned, dated;        /* its stamps have a zone; a year (else guessed from the file) */
-    bool lacks_days;          /* they are times of day without a date */
-    int32_t zone_s;           /* east of UTC, if zoned */
+    const char *path;    /* as it was given or found; "stdin" */
+    const char *stem;    /* the part of the path that distinguishes it from the others */
+    const char *source;  /* who wrote it, if the lines say so (syslog's host, `redis-1 | `); "" */
+    uint32_t file;       /* the index of its file; rotated parts are in order */
+    bool follows_hole;   /* the rotated part before it is missing */
+    bool has_time;       /* some line has a timestamp; else the next five fields say nothing */
+    struct span covered; /* from its earliest to its latest timestamp */
+    bool zoned, dated;   /* its stamps have a zone; a year (else guessed from the file) */
+    bool lacks_days;     /* they are times of day without a date */
+    int32_t zone_s;      /* east of UTC, if zoned */
     const struct fact *facts; /* of all systems, in the order of their positions */
     size_t fact_count;
     uint32_t steps_back;
     struct log_step largest_step; /* if there is any */
-};
-
-/* Logs of no more lines than this are an excerpt, of which every line is worth telling. */
-enum { EXCERPT_LINES_MAX = 60 };
-
-/* In a longer file, a time that goes back is rather a clock's than another member's. */
-enum { PASTE_LINES_MAX = 400 };
-
-/* A line of an excerpt that warns or speaks of an election, whether or not a rule knows it. */
-struct notable_line {
-    const char *path;
-    uint64_t line_no;
-    const char *text; /* without its prefix and stamp */
 };
 
 struct facts {
@@ -113,7 +118,4 @@ struct facts {
     size_t broken_count;         /* of archives that could not be unpacked to their end … */
     const char *broken_path;     /* … the first of them … */
     uint64_t broken_line_no;     /* … and its last line that could */
-    const struct notable_line *notable; /* none unless the logs are an excerpt */
-    size_t notable_count;
-    const char *programs; /* as in `struct vocabulary` */
 };

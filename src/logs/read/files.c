@@ -21,7 +21,6 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "logs/read/input.h"
-#include "logs/read/layout.h"
 #include "logs/read/no_memory.h"
 #include "logs/read/reader_state.h"
 #include "logs/read/slice.h"
@@ -48,8 +47,6 @@ struct file_source {
     struct slice unused; /* of `in` */
     bool ended, begun;   /* fd is at its end; the input has been fed */
     bool broken;         /* the archive is truncated or damaged */
-    bool is_plain;       /* it is known that its lines can be read as they come */
-    held_text held;      /* until then, all of its text */
     char *in, *out;      /* of CHUNK_BYTES each; only an archive touches `out` */
 };
 
@@ -105,69 +102,6 @@ static enum err refuse_window(struct log_input *input, struct err_info *info) {
     return refuse(input, why, info);
 }
 
-static enum err refuse_held(struct log_input *input, struct err_info *info) {
-    const char *why = text_temp("has more than %d MiB, and a log that long must be UTF-8 with one "
-                                "entry on each line: use `jq -c`, `journalctl -o json` or `iconv`",
-                                LAYOUT_HELD_MIB_MAX);
-    return refuse(input, why, info);
-}
-
-/* Feeds the text that is held, if its layout is plain. */
-static enum err feed_head(struct file_source *self, struct err_info *info) {
-    self->is_plain = layout_is_plain(&self->held);
-    return self->is_plain ? log_input_feed(self->input, self->held.data, self->held.count, info)
-                          : ERR_NONE;
-}
-
-/* Holds the bytes until the first ones have shown a plain layout, and from then on feeds them. */
-static enum err feed_or_hold(struct file_source *self, struct slice bytes, struct err_info *info) {
-    if (self->held.count < LAYOUT_HEAD_BYTES) {
-        const size_t missing = LAYOUT_HEAD_BYTES - self->held.count;
-        const struct slice head = { bytes.data, bytes.length < missing ? bytes.length : missing };
-        if (!layout_hold(&self->held, head))
-            return logs_no_memory(info);
-
-        const enum err err = head.length == missing ? feed_head(self, info) : ERR_NONE;
-        if (err != ERR_NONE)
-            return err;
-        bytes = slice_between(head.data + head.length, bytes.data + bytes.length);
-    }
-
-    if (self->is_plain)
-        return log_input_feed(self->input, bytes.data, bytes.length, info);
-    if (self->held.count + bytes.length > (size_t)LAYOUT_HELD_MIB_MAX << 20)
-        return refuse_held(self->input, info);
-
-    return layout_hold(&self->held, bytes) ? ERR_NONE : logs_no_memory(info);
-}
-
-/* Where restored rows go. */
-struct row_feeder {
-    struct log_input *input;
-    struct err_info *info;
-    enum err err;
-};
-
-static void feed_row(void *context, struct slice row, uint64_t line_no) {
-    struct row_feeder *self = context;
-    self->input->line_no = line_no - 1;
-    if (self->err == ERR_NONE)
-        self->err = log_input_feed(self->input, row.data, row.length, self->info);
-    if (self->err == ERR_NONE)
-        self->err = log_input_feed(self->input, "\n", 1, self->info);
-}
-
-/* Feeds what is still held when the source ends. */
-static enum err feed_rest(struct file_source *self, struct err_info *info) {
-    struct row_feeder feeder = { self->input, info, ERR_NONE };
-    if (self->held.count < LAYOUT_HEAD_BYTES)
-        feeder.err = feed_head(self, info);
-    if (!self->is_plain && !layout_restore(&self->held, feed_row, &feeder))
-        return logs_no_memory(info);
-
-    return feeder.err;
-}
-
 /* If these first bytes are those of an archive of several files, returns the refusal; else NULL. */
 static const char *refusal_of_archive(struct slice head) {
 #define UNPACK_IT " archive: unpack it and name the folder"
@@ -214,7 +148,7 @@ static enum err deliver(struct file_source *self, struct slice bytes, struct err
         const char *refusal = refusal_of_archive(bytes);
         if (refusal != NULL)
             return refuse(input, refusal, info);
-        if (odd > 2 + length / 128 && !layout_is_utf16(bytes))
+        if (odd > 2 + length / 128)
             return refuse(input, "is not a log: it is not text", info);
         if (bytes.length > strlen(TRACE_START) &&
             memcmp(bytes.data, TRACE_START, strlen(TRACE_START)) == 0)
@@ -224,7 +158,7 @@ static enum err deliver(struct file_source *self, struct slice bytes, struct err
     }
 
     self->begun = true;
-    return feed_or_hold(self, bytes, info);
+    return log_input_feed(input, bytes.data, bytes.length, info);
 }
 
 /* Decompresses the source into its input.  A damaged archive is read as far as it goes. */
@@ -403,9 +337,8 @@ static enum err unpack(struct file_source *self, struct err_info *info) {
 
 /* ---- one file -------------------------------------------------------------------------------- */
 
-/* Tickets and exports have these extensions, but so have notes and tables that lie beside logs. */
-#define DOCUMENT_EXTENSIONS "md csv tsv html "
-#define OTHER_EXTENSIONS DOCUMENT_EXTENSIONS "yml yaml toml ini conf cfg py sh ring logs "
+/* Of the notes, tables and settings that lie beside logs. */
+#define OTHER_EXTENSIONS "md csv tsv html yml yaml toml ini conf cfg py sh ring logs "
 
 static bool has_extension(const char *path, const char *extensions) {
     const char *dot = strrchr(path, '.');
@@ -440,11 +373,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     input->needs_facts = has_extension(path, OTHER_EXTENSIONS);
     struct file_source source = { input, fd, .head = { head, head_bytes }, .in = chunks,
                                   .out = chunks + CHUNK_BYTES };
-    enum err err = unpack(&source, info);
-    if (err == ERR_NONE)
-        err = feed_rest(&source, info);
-
-    free(source.held.data);
+    const enum err err = unpack(&source, info);
     free(chunks);
 
     if (err != ERR_NONE) {
@@ -552,35 +481,6 @@ static enum err read_folder(struct log_reader *self, const char *path, int depth
     return err;
 }
 
-/* The inputs from `first` on are those of one folder.  If none of them has a line that matches a
- * rule, the logs may be in its documents, so this reads them in place of their refusals. */
-static enum err read_documents(struct log_reader *self, size_t first, struct err_info *info) {
-    const size_t end = self->inputs.count;
-    for (size_t i = first; i < end; i++) {
-        if (self->inputs.data[i]->has_facts)
-            return ERR_NONE;
-    }
-
-    for (size_t i = first; i < end; i++) {
-        struct log_input *skipped = self->inputs.data[i];
-        if (!has_extension(skipped->path, DOCUMENT_EXTENSIONS) || !is_regular_file(skipped->path))
-            continue;
-
-        /* As in read_folder(), a file that cannot be opened or is refused is only left out. */
-        const enum err err = read_file(self, skipped->path, info);
-        if (err != ERR_NONE && err != ERR_USAGE && err != ERR_TRACE)
-            return err;
-
-        /* A skipped input owns nothing but itself. */
-        if (self->inputs.count > end) {
-            self->inputs.data[i] = self->inputs.data[--self->inputs.count];
-            free(skipped);
-        }
-    }
-
-    return ERR_NONE;
-}
-
 enum err log_files_read(struct log_reader *self, const char *path, struct err_info *info) {
     if (text_equal(path, "-"))
         return log_files_read_descriptor(self, "stdin", STDIN_FILENO, NULL, 0, info);
@@ -595,5 +495,5 @@ enum err log_files_read(struct log_reader *self, const char *path, struct err_in
     if (err == ERR_NONE && self->inputs.count == before)
         return skip(self, path, "is a folder without logs", info);
 
-    return err == ERR_NONE ? read_documents(self, before, info) : err;
+    return err;
 }

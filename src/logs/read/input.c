@@ -7,32 +7,24 @@
 #include <string.h>
 #include <time.h>
 
-#include "core/base/calendar.h"
 #include "core/base/error.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "logs/read/builder.h"
-#include "logs/read/excerpts.h"
 #include "logs/read/fact.h"
 #include "logs/read/line.h"
 #include "logs/read/list.h"
 #include "logs/read/matcher.h"
-#include "logs/read/mentions.h"
 #include "logs/read/no_memory.h"
-#include "logs/read/prefix.h"
 #include "logs/read/reader_state.h"
-#include "logs/read/rules.h"
 #include "logs/read/slice.h"
-#include "logs/read/stems.h"
 #include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
-#include "logs/read/words.h"
 
 enum { FIRST_SAMPLES = 16 };     /* later, only lines whose number is a power of two */
 enum { ORIGINS_MAX = 256 };      /* per input; any more share one unnamed origin */
 enum { LINES_IN_ONE_MAX = 512 }; /* run together without line breaks */
-enum { THOROUGH_LINES = 200 };   /* are read thoroughly at first, and after one that needed it */
 
 /* Logs beyond these limits are refused. */
 enum {
@@ -54,60 +46,9 @@ static bool prepare(struct log_reader *self) {
 
 /* ---- a line ---------------------------------------------------------------------------------- */
 
-static inline bool is_origin(const struct log_input *self, const struct origin *origin,
-                             struct slice part, struct slice source) {
-    const struct excerpts *now = &self->excerpts;
-    const bool same_excerpt = origin->excerpt == now->number && origin->pid == now->pid &&
-                              origin->is_sentinel == now->is_sentinel;
-    return (same_excerpt || self->origins.count >= ORIGINS_MAX) &&
-           slice_equal(source, (struct slice){ origin->source, origin->source_length }) &&
+static inline bool is_origin(const struct origin *origin, struct slice part, struct slice source) {
+    return slice_equal(source, (struct slice){ origin->source, origin->source_length }) &&
            slice_equal(part, (struct slice){ origin->part, origin->part_length });
-}
-
-/* Without a stamp after it, nothing shows where a prefix ends.  If the text begins with the labels
- * of a known origin, this makes them the source of the line, and returns true. */
-static bool recognise_labels(const struct log_input *self, struct slice text,
-                             struct log_line *line) {
-    const size_t source_bytes = line->source.length;
-    struct text labels = text_local(LABELS_BYTES);
-    prefix_add_labels(&labels, text);
-
-    for (size_t i = 0; i < self->origins.count; i++) {
-        const struct origin *origin = &self->origins.data[i];
-        const size_t length = origin->source_length;
-        if (origin->has_labels && length > line->source.length &&
-            text_starts(labels.data, origin->source) &&
-            (labels.length == length || labels.data[length] == ' '))
-            line->source = slice_of(origin->source);
-    }
-
-    return line->source.length > source_bytes;
-}
-
-/* Among lines with labels, one with a stamp may seem to have none: where an unfinished message
- * stands before its stamp, or where its only stamp is a viewer's, which the labels follow. */
-static void recognise_stamped(const struct log_input *self, struct log_line *line) {
-    const struct origin *last = &self->origins.data[self->last];
-    if (!last->has_labels || line->bar == SIZE_MAX)
-        return;
-
-    if (line->stamp_count == 1 && last->dates.has_viewer &&
-        recognise_labels(self, slice_of(line->text.data + line->bar), line))
-        line->stamps->form = STAMP_TABLE;
-    else if (line->source.length == 0 && recognise_labels(self, line->plain, line))
-        line->interrupts = false;
-}
-
-/* Is a doubtful stamp only a date in a continued message?  It is if the line before it had no
- * prefix, and was written on another day. */
-static bool is_quoted_date(const struct log_input *self, const struct log_line *line) {
-    const struct origin *last = &self->origins.data[self->last];
-    struct date_state dates = last->dates;
-    struct span at;
-    int64_t moved_us;
-    return dates.begun && !self->was_doubtful && !last->has_labels &&
-           timestamp_resolve(&dates, line->stamps, line->stamp_count, &at, &moved_us) &&
-           llabs(at.from_us - moved_us - last->dates.last_us) > US_PER_DAY;
 }
 
 /* Has the line a stamp, and no word after it? */
@@ -121,83 +62,39 @@ static bool is_lone_stamp(const struct log_line *line) {
     return *at == '\0';
 }
 
-/* Corrects the stamp and the source of a line by the lines before it.  Returns false if it only
- * gives the time of the next lines. */
-static bool read_in_context(struct log_input *self, struct log_line *line) {
-    const bool has_origin = self->origins.count > 0;
-    if (line->is_doubtful && has_origin && is_quoted_date(self, line)) {
-        line->stamp_count = 0;
-        line->source.length = 0;
+/* Erlang writes the timestamp of a message on the line above it.  Returns true for such a line, and
+ * gives its timestamp to the next. */
+static bool take_lone_stamp(struct log_input *self, struct log_line *line) {
+    if (is_lone_stamp(line)) {
+        self->lone_stamp = line->stamps[0];
+        self->headed_line_no = self->line_no + 1;
+        return true;
     }
 
-    if (line->stamp_count > 0) {
-        if (line->is_pasted) {
-            self->pasted_line_no = self->line_no;
-            self->is_export |= line->is_exported;
-        }
-
-        if (has_origin)
-            recognise_stamped(self, line);
-
-        /* A viewer's stamp on the line above may be in another zone than the line's own. */
-        const bool is_lone = is_lone_stamp(line);
-        const bool is_below =
-            self->has_lone_stamp && !is_lone && self->excerpts.line_no + 1 == self->line_no;
-        excerpts_see_stamp(&self->excerpts, line, is_below ? &self->lone_stamp : line->stamps,
-                           self->line_no);
-        self->was_doubtful = line->is_doubtful;
-        self->has_lone_stamp = is_lone;
-        if (self->has_lone_stamp)
-            self->lone_stamp = line->stamps[0];
-        return !self->has_lone_stamp;
-    }
-
-    if (has_origin && self->origins.data[self->last].has_labels)
-        (void)recognise_labels(self, line->plain, line);
-    /* A single word is another column of the viewer, not the message. */
-    if (self->has_lone_stamp && strchr(skip_blanks(line->text.data), ' ') != NULL)
+    if (line->stamp_count == 0 && self->line_no == self->headed_line_no)
         line->stamps[line->stamp_count++] = self->lone_stamp;
-
-    excerpts_see_unstamped(&self->excerpts, line);
-    return true;
+    return false;
 }
 
-/* Has a script added this line to the log of one host?  Its stamp is then coarser than those of the
- * server, and names no host. */
-static bool is_from_script(const struct log_input *self, const struct log_line *line) {
-    const struct origin *last = &self->origins.data[self->last];
-    if (line->stamp_count != 1 || last->grain_us == 0 || line->stamps[0].grain_us <= last->grain_us)
-        return false;
-
-    /* Behind a prefix, the host is one more label. */
-    const size_t length = line->source.length;
-    if (length > 0)
-        return length < last->source_length && last->source[length] == ' ' &&
-               memcmp(last->source, line->source.data, length) == 0;
-
+/* Does this file name exactly one host so far?  Scripts add lines without one to such a log. */
+static bool has_one_host(const struct log_input *self, const char *part) {
     size_t hosts = 0;
-    for (size_t i = 0; i < self->origins.count; i++) {
-        const struct origin *other = &self->origins.data[i];
-        hosts += other->part == last->part && other->excerpt == last->excerpt &&
-                 other->source_length > 0;
-    }
-
-    return hosts == 1 && !last->has_labels;
+    LIST_EACH (const struct origin, origin, &self->origins)
+        hosts += origin->part == part && origin->source_length > 0;
+    return hosts == 1;
 }
 
 /* Finds or adds the line's origin: which of the processes in this input wrote it.  A line without
  * stamp and host continues the previous one.  Returns NULL if memory runs out. */
 static struct origin *origin_of(struct log_input *self, const struct log_line *line) {
-    const char *heading = *self->tail_file != '\0' ? self->tail_file : self->excerpts.heading;
-    struct slice part = line->part.length > 0 || *heading == '\0' ? line->part : slice_of(heading);
+    struct slice part = line->part.length > 0 ? line->part : slice_of(self->tail_file);
     struct slice source = line->source;
     const size_t count = self->origins.count;
     if (count > 0) {
         struct origin *last = &self->origins.data[self->last];
-        const bool continues = line->stamp_count == 0
-                                   ? source.length == 0
-                                   : line->interrupts || is_from_script(self, line);
-        if (is_origin(self, last, part, continues ? slice_of(last->source) : source))
+        const bool continues =
+            source.length == 0 && (line->stamp_count == 0 || has_one_host(self, last->part));
+        if (is_origin(last, part, continues ? slice_of(last->source) : source))
             return last;
 
         /* In a log without prefixes, an apparent one is a table row or a file name. */
@@ -210,7 +107,7 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
     for (int tries = count < ORIGINS_MAX ? 1 : 2; tries-- > 0;) {
         for (self->last = 0; self->last < count; self->last++) {
             struct origin *origin = &self->origins.data[self->last];
-            if (is_origin(self, origin, part, source))
+            if (is_origin(origin, part, source))
                 return origin;
         }
 
@@ -225,11 +122,6 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
         .source = pool_name(&self->reader->pool, source),
         .part_length = part.length,
         .source_length = source.length,
-        .has_labels = line->has_labels,
-        .grain_us = line->stamp_count == 1 ? line->stamps[0].grain_us : 0,
-        .excerpt = self->excerpts.number,
-        .pid = self->excerpts.pid,
-        .is_sentinel = self->excerpts.is_sentinel,
         .dates.written_us = self->written_us != 0 ? self->written_us : now_us(),
     };
     if (origin.part == NULL || origin.source == NULL || !list_add(&self->origins, origin))
@@ -239,68 +131,11 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
     return &self->origins.data[count];
 }
 
-/* Moves all earlier lines of the current origin, whose year or zone has become known. */
-static void move_lines(struct log_input *self, int64_t by_us) {
-    struct mentions *mentions = &self->reader->mentions;
-    builder_shift(&self->origins.data[self->last].builder, by_us);
-
-    for (size_t i = 0; i < mentions->lines.count; i++) {
-        struct mention *line = &mentions->lines.data[i];
-        if (line->input == self && line->origin == self->last && line->at_us != TIME_NEVER)
-            line->at_us += by_us;
-    }
-}
-
-/* Keeps a line about leaders, until one of its matches shows that the rules of some system
- * understand the logs.  Returns false if memory runs out. */
-static bool note_mention(struct log_input *self, const struct log_line *line) {
-    const struct origin *origin = &self->origins.data[self->last];
-    const bool has_time = origin->dates.begun;
-    struct mention mention = { self, self->last, self->line_no,
-                               .at_us = has_time ? origin->dates.last_us : TIME_NEVER };
-
-    struct mentions *mentions = &self->reader->mentions;
-    LIST_EACH (const struct fact, fact, &self->reader->matches) {
-        if ((fact->rule->means & MEANS(FOREIGN)) != 0)
-            mentions->misreader = fact->rule->system;
-    }
-
-    LIST_EACH (const struct fact, fact, &self->reader->matches) {
-        const struct log_rule *rule = fact->rule;
-        if (rule->is_shared || rule->system == mentions->misreader)
-            continue;
-
-        if (has_time && (rule->means & (MEANS_ROLE | MEANS(NAMES))) != 0) {
-            mentions_close(mentions);
-            return true;
-        }
-
-        if (!has_time && rule->cause != NULL && mention.cause.rule == NULL)
-            mention.cause = *fact;
-    }
-
-    return mentions_add(mentions, line, mention);
-}
-
-/* Keeps a line that may matter, as long as the logs may be an excerpt.  Returns false if memory
- * runs out. */
-static bool note_notable(struct log_input *self, const struct log_line *line) {
-    struct log_reader *reader = self->reader;
-    char text[FACT_TEXT_BYTES];
-    if (self->lines > EXCERPT_LINES_MAX || reader->notable.count == EXCERPT_LINES_MAX ||
-        !mentions_may_matter(line, text))
-        return true;
-
-    const struct notable_line kept = { self->path, self->line_no,
-                                       pool_name(&reader->pool, slice_of(text)) };
-    return kept.text != NULL && list_add(&reader->notable, kept);
-}
-
 /* Finds the `matches` of a line.  Returns false if memory runs out. */
-static bool match_line(struct log_reader *self, const struct log_line *line, bool wants_steps) {
+static bool match_line(struct log_reader *self, const struct log_line *line) {
     self->matches.count = 0;
     self->matched.count = 0;
-    matcher_begin(self->matcher, line->text, wants_steps);
+    matcher_begin(self->matcher, line->text);
     for (const struct slice *part; (part = matcher_next(self->matcher)) != NULL;) {
         struct fact fact = { .times = 1 };
         if (!matcher_fact(self->matcher, &self->pool, &fact) || !list_add(&self->matches, fact) ||
@@ -313,7 +148,7 @@ static bool match_line(struct log_reader *self, const struct log_line *line, boo
 
 /* Hands the matches of a line to a builder.  If one names the writer, so do the others of its
  * system.  Returns false if memory runs out. */
-static bool keep_matches(struct log_input *self, const struct log_line *line,
+static bool keep_matches(struct log_input *self, const struct log_line *line, bool has_time,
                          struct builder *builder) {
     struct log_reader *reader = self->reader;
     const size_t kept_before = builder->facts.count;
@@ -327,6 +162,7 @@ static bool keep_matches(struct log_input *self, const struct log_line *line,
 
         line_excerpt(line, reader->matched.data[i], text);
         fact.line = (struct quote){ .number = self->line_no, .text = text };
+        fact.has_time = has_time;
         fact.position = (int64_t)self->lines;
         if (!builder_add_fact(builder, fact, &reader->pool))
             return false;
@@ -344,11 +180,9 @@ static bool take_line(struct log_input *self, struct log_line *line) {
      * a line of the log, and `tail_file` is NULL only if memory ran out. */
     if (line->kind == LINE_TAIL_HEADER)
         self->tail_file = pool_name(&reader->pool, line->part);
-    if (line->kind == LINE_REMARK)
-        excerpts_see_text(&self->excerpts, line);
     if (line->kind != LINE_MESSAGE)
         return self->tail_file != NULL;
-    if (!read_in_context(self, line))
+    if (take_lone_stamp(self, line))
         return true;
 
     struct origin *origin = origin_of(self, line);
@@ -362,10 +196,9 @@ static bool take_line(struct log_input *self, struct log_line *line) {
         line->stamp_count > 0 &&
         timestamp_resolve(&origin->dates, line->stamps, line->stamp_count, &at, &moved_us);
     if (moved_us != 0)
-        move_lines(self, moved_us);
+        builder_shift(&origin->builder, moved_us);
 
     self->lines++;
-    origin->builder.lines++;
     self->unstamped += !stamped;
     if (stamped && self->samples.count == 0)
         self->first_us = at.from_us;
@@ -382,7 +215,7 @@ static bool take_line(struct log_input *self, struct log_line *line) {
             return false;
     }
 
-    if (!match_line(reader, line, self->lines <= EXCERPT_LINES_MAX))
+    if (!match_line(reader, line))
         return false;
 
     /* Another line may begin in the middle of this one, and a match may belong to that. */
@@ -393,31 +226,13 @@ static bool take_line(struct log_input *self, struct log_line *line) {
         reader->matches.count = 0;
     }
 
-    const bool has_facts = reader->matches.count > 0;
     self->damaged += line->damaged;
-    self->has_facts |= has_facts;
-    origin->has_facts |= has_facts;
+    self->has_facts |= reader->matches.count > 0;
     if (stamped)
         builder_add_stamp(&origin->builder, at, self->line_no,
                           line->plain.length > 0 ? line->plain : line->text);
-    else if (!has_facts)
-        excerpts_see_text(&self->excerpts, line);
 
-    return note_notable(self, line) && (reader->mentions.is_closed || note_mention(self, line)) &&
-           keep_matches(self, line, &origin->builder);
-}
-
-/* Parses line->rest.  Most lines of a long log are like those before them, and are read quickly. */
-static void read_next(struct log_input *self, struct log_line *line) {
-    const struct vocabulary *vocabulary = matcher_vocabulary(self->reader->matcher);
-    const struct slice text = line->rest;
-    const bool thorough = self->line_no <= self->pasted_line_no + THOROUGH_LINES;
-    const enum line_reading slowly = self->is_export ? READ_AS_EXPORT : READ_THOROUGHLY;
-    line_read(self->reader->buffers, vocabulary, text, thorough ? slowly : READ_QUICKLY, line);
-
-    /* Every stamp has a colon before its minutes and one before its seconds. */
-    if (!thorough && line->stamp_count == 0 && strchr(text.data, ':') != strrchr(text.data, ':'))
-        line_read(self->reader->buffers, vocabulary, text, slowly, line);
+    return keep_matches(self, line, stamped, &origin->builder);
 }
 
 /* Parses a row, the text between two line breaks, which may hold several lines.  `cut`: its end is
@@ -442,7 +257,8 @@ static bool parse_row(struct log_input *self, struct slice row, bool cut) {
                       blank != NULL ? slice_between(bytes.data, blank) : bytes, self->has_escape);
 
         for (int count = 1; line.rest.length > 0 && count <= LINES_IN_ONE_MAX; count++) {
-            read_next(self, &line);
+            line_read(self->reader->buffers, matcher_writer_keys(self->reader->matcher), line.rest,
+                      &line);
             line.damaged |= truncated || (count == LINES_IN_ONE_MAX && line.rest.length > 0);
             if (!take_line(self, &line))
                 return false;
@@ -649,11 +465,6 @@ struct log_input *log_input_open(struct log_reader *self, const char *path) {
     if (input == NULL)
         return NULL;
 
-    struct slice name;
-    stems_find(&path, 1, &name);
-    input->excerpts.programs = matcher_vocabulary(self->matcher)->programs;
-    input->excerpts.is_paste = word_is_generic(name, input->excerpts.programs);
-    input->excerpts.is_log_file = strstr(path, ".log") != NULL;
     input->reader = self;
     input->path = pool_name(&self->pool, slice_of(path));
     input->tail_file = "";
@@ -680,10 +491,7 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
         return ERR_NONE;
 
     struct log_line read;
-    line_read(self->buffers, matcher_vocabulary(self->matcher), loaded, READ_THOROUGHLY, &read);
-    if (read.has_labels)
-        read.source = prefix_writer(read.source.data, NULL, 0, false,
-                                    matcher_vocabulary(self->matcher)->programs);
+    line_read(self->buffers, matcher_writer_keys(self->matcher), loaded, &read);
 
     /* No earlier line tells of year or zone, and none has to move by moved_us. */
     struct date_state dates = { .written_us = now_us() };
@@ -699,7 +507,7 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
     if (out->source == NULL)
         return logs_no_memory(info);
 
-    if (!match_line(self, &read, true))
+    if (!match_line(self, &read))
         return logs_no_memory(info);
 
     out->facts = self->matches.data;

@@ -8,28 +8,19 @@
 #include "logs/read/line.h"
 
 #include <stddef.h>
-#include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "core/base/json.h"
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "logs/read/fact.h"
-#include "logs/read/frame.h"
-#include "logs/read/prefix.h"
 #include "logs/read/secrets.h"
 #include "logs/read/slice.h"
 #include "logs/read/timestamp.h"
-#include "logs/read/words.h"
 
 /* ---- JSON records ---------------------------------------------------------------------------- */
-
-enum message_key {
-    KEY_OTHER,
-    KEY_MESSAGE, /* "message" or "@message", which programs and collectors of logs both use */
-    KEY_LINE,    /* Loki's "line" */
-};
 
 /* A parsed JSON line.  base/json.c is not used because it validates first: records may be
  * truncated or invalid UTF-8, and there are millions of them.  The slices point into the buffers
@@ -37,10 +28,10 @@ enum message_key {
 struct record {
     bool stamped;
     struct stamp stamp;
-    struct slice message;        /* unescaped */
-    struct slice pairs;          /* everything else but the time: " key=value key=value" */
-    bool wraps;                  /* the message is another program's line: docker's, journald's */
-    enum message_key key;        /* under which the message stands */
+    struct slice message; /* unescaped */
+    struct slice pairs;   /* everything else but the time: " key=value key=value" */
+    bool wraps;           /* the message is another program's line: docker's, journald's */
+    bool may_wrap; /* its key is "message" or "line", which programs and collectors both use */
     struct slice host, tag, pid; /* who wrote it, as far as it says so */
     const char *end;             /* NULL: truncated or malformed */
 };
@@ -50,7 +41,7 @@ struct json_line_parser {
     char *to;       /* the end of the pairs written so far */
     struct record_buffers *buffers;
     struct record *out;
-    const char *writer_keys; /* as in `struct vocabulary` */
+    const char *writer_keys; /* as for line_read() */
 };
 
 /* ---- strings --------------------------------------------------------------------------------- */
@@ -239,24 +230,18 @@ static inline bool is_wrapping_key(struct slice key) {
     return IS(key, "log") || IS(key, "MESSAGE") || IS(key, "textPayload") || IS(key, "_raw");
 }
 
-static inline enum message_key kind_of_key(struct slice key) {
-    if (IS(key, "message") || IS(key, "@message"))
-        return KEY_MESSAGE;
-    return IS(key, "line") ? KEY_LINE : KEY_OTHER;
+static inline bool is_collector_key(struct slice key) {
+    return IS(key, "message") || IS(key, "@message") || IS(key, "line");
 }
 
 static inline bool is_message_key(struct slice key) {
-    return is_wrapping_key(key) || IS(key, "msg") || kind_of_key(key) != KEY_OTHER;
+    return is_wrapping_key(key) || IS(key, "msg") || is_collector_key(key);
 }
 
 static inline bool is_time_key(struct slice key) {
     return IS(key, "ts") || IS(key, "t") || IS(key, "time") || IS(key, "timestamp") ||
            IS(key, "@timestamp") || IS(key, "asctime") || IS(key, "date") || IS(key, "_time") ||
            IS(key, "__REALTIME_TIMESTAMP");
-}
-
-bool line_is_record_key(struct slice key) {
-    return is_message_key(key) || is_time_key(key);
 }
 
 /* Reads a value of the outermost object, where the message, the time and journald's fields are.
@@ -269,7 +254,7 @@ static bool read_top_value(struct json_line_parser *self, struct slice key) {
         (*self->at == '"' || (*self->at == '[' && IS(key, "MESSAGE"))) && is_message_key(key) &&
         !(IS(key, "line") && is_number(self->at))) {
         out->wraps = is_wrapping_key(key);
-        out->key = kind_of_key(key);
+        out->may_wrap = is_collector_key(key);
         return read_message(self);
     }
 
@@ -370,11 +355,28 @@ static inline struct slice clean(char *at, char *end, bool may_have_colours) {
     return slice_between(memcmp(at, "\xEF\xBB\xBF", 3) == 0 ? at + 3 : at, end);
 }
 
+/* A spreadsheet doubles the quotes in a line, as in `node ""db1""`.  Undoes that from the first
+ * such word on, and returns the new end. */
+static char *undouble_quotes(char *line, char *end) {
+    *end = '\0';
+    char *to = *line != '{' ? strstr(line, " \"\"") : NULL;
+    if (to == NULL || !is_word_char(to[3]))
+        return end;
+
+    for (const char *from = to; from < end;) {
+        from += from[0] == '"' && from[1] == '"';
+        *to++ = *from++;
+    }
+
+    return to;
+}
+
 struct slice line_load(struct line_buffers *buffers, struct slice bytes, bool may_have_colours) {
     /* Searching the copy would have to wait until it is written. */
     const bool has_escape = may_have_colours && memchr(bytes.data, '\x1b', bytes.length) != NULL;
     memcpy(buffers->line, bytes.data, bytes.length);
-    return clean(buffers->line, buffers->line + bytes.length, has_escape);
+    return clean(buffers->line, undouble_quotes(buffers->line, buffers->line + bytes.length),
+                 has_escape);
 }
 
 /* ---- names ----------------------------------------------------------------------------------- */
@@ -396,12 +398,35 @@ static const char *skip_path(const char *at) {
     return at;
 }
 
-static bool has_digit(struct slice word) {
-    for (size_t i = 0; i < word.length; i++) {
-        if (is_digit(word.data[i]))
+/* Is it a level of severity, such as "WARN" or "E"? */
+static bool word_is_level(struct slice word) {
+    static const char *const levels[] = { "err",     "inf",    "wrn",    "dbg",    "log",
+                                          "info",    "warn",   "crit",   "note",   "error",
+                                          "debug",   "trace",  "fatal",  "panic",  "alert",
+                                          "notice",  "severe", "stdout", "stderr", "warning",
+                                          "critical" };
+    if (word.length == 1)
+        return strchr("IWEF", *word.data) != NULL;
+
+    for (size_t i = 0; word.length > 0 && i < COUNT_OF(levels); i++) {
+        if ((*word.data | 0x20) == *levels[i] && strlen(levels[i]) == word.length &&
+            strncasecmp(word.data, levels[i], word.length) == 0)
             return true;
     }
+
     return false;
+}
+
+/* Has it letters but no digit, like a word of a sentence? */
+static bool is_plain_word(struct slice word) {
+    bool has_letter = false;
+    for (size_t i = 0; i < word.length; i++) {
+        if (is_digit(word.data[i]))
+            return false;
+        has_letter |= is_letter(word.data[i]);
+    }
+
+    return has_letter;
 }
 
 /* ---- prefixes added by tools ----------------------------------------------------------------- */
@@ -481,10 +506,9 @@ static const char *skip_prefix(const char *at, struct log_line *out) {
     const char *end = skip_path(at), *bar = skip_blanks(end);
     if (end == at)
         return at;
-    /* docker compose's prefix, unless the word is a number, or a level as in "INFO | text", or the
-     * line is Ansible's heading. */
+    /* docker compose's prefix, unless the word is a number, or a level as in "INFO | text". */
     if (bar > end && bar[0] == '|' && (bar[1] == ' ' || bar[1] == '\0') && skip_digits(at) != end &&
-        !word_is_level(slice_between(at, end)) && strstr(bar, " | rc=0 >>") == NULL) {
+        !word_is_level(slice_between(at, end))) {
         out->source = slice_between(at, end);
         return bar + 1 + (bar[1] == ' ');
     }
@@ -520,7 +544,9 @@ static bool leads_to_stamp(struct slice start) {
         return slice_among(start, "time= ts= t= timestamp= ");
 
     const char *end = start.data + start.length;
-    return timestamp_may_follow_tag(end) && skip_lower(start.data) == end;
+    const char *colon = skip_digits(start.data);
+    return timestamp_may_follow_tag(end) &&
+           skip_lower(*colon == ':' ? colon + 1 : start.data) == end;
 }
 
 struct found_stamp {
@@ -594,7 +620,7 @@ static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
         /* Only labels may precede a stamp, not the words of a sentence. */
         const char last = word.data[word.length - 1];
         const struct slice label = { word.data, word.length - (last == ':' && word.length > 1) };
-        if (*label.data != '[' && last != ']' && !has_digit(label) &&
+        if (*label.data != '[' && last != ']' && is_plain_word(label) &&
             memchr(label.data, '=', label.length) == NULL && !word_is_level(label))
             return false;
 
@@ -608,65 +634,18 @@ static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
 struct parser {
     struct line_buffers *buffers;
     struct log_line *out;
-    const struct vocabulary *vocabulary;
+    const char *writer_keys;
     struct slice before;     /* the text between the last two stamps */
     const char *after_stamp; /* the end of the last stamp, or the start of the line */
     const char *at;          /* where to look for the next stamp or record */
     const char *end;
-    bool unwrapped;           /* the text is now in the `wrapped` buffer */
-    bool thorough;            /* see `enum line_reading` */
-    bool is_export;           /* likewise */
-    bool is_row;              /* the line is a row of a table */
-    struct slice first_stamp; /* as it is written */
+    bool unwrapped; /* the text is now in the `wrapped` buffer */
 };
-
-/* A pointer into the loaded line, through which it can be changed. */
-static char *writable(const struct parser *self, const char *at) {
-    return self->buffers->line + (at - self->buffers->line);
-}
-
-/* Adds the labels in a prefix or in some columns to what is known of the writer. */
-static void add_labels(struct parser *self, struct slice text) {
-    struct log_line *out = self->out;
-    char found[LABELS_BYTES];
-    struct text labels = text_in(found, sizeof found);
-
-    /* Words that end in three dots are a message of progress, whose line is not finished. */
-    out->interrupts |= text.length > 5 && memcmp(text.data + text.length - 5, " ... ", 5) == 0;
-    if (out->source.length > 0)
-        text_add_n(&labels, out->source.data, out->source.length);
-
-    prefix_add_labels(&labels, text);
-    if (labels.length <= out->source.length)
-        return;
-
-    memcpy(self->buffers->labels, found, labels.length + 1);
-    out->source = (struct slice){ self->buffers->labels, labels.length };
-    out->has_labels = true;
-    out->is_pasted = true;
-}
-
-/* Is the text before a stamp another program's unfinished line, as "running the script ... " is? */
-static bool is_progress(struct slice text) {
-    const char *dots = slice_find(text, slice_of("..."));
-    return dots != NULL && dots + strspn(dots, ". ") == text.data + text.length &&
-           memchr(text.data, ' ', (size_t)(dots - text.data)) != NULL;
-}
-
-/* Is the text before a stamp the rest of a message, which has lost the line break after it?  A tool
- * would put a blank or a separator behind a prefix of several words. */
-static bool is_rest_of_message(struct slice text) {
-    const char last = text.data[text.length - 1];
-    return (last == '}' || last == '.' || is_digit(last)) && *text.data != '{' &&
-           memchr(text.data, ' ', text.length) != NULL;
-}
 
 /* Notes who wrote the line, unless an outer wrapper has said so. */
 static void name_source(struct parser *self, struct slice name) {
     if (self->out->source.length == 0)
         self->out->source = name;
-    else if (self->out->has_labels)
-        add_labels(self, name);
 }
 
 /* Notes the host in a header with padded columns, such as Pacemaker's: ` HOST TAG  [PID] (`,
@@ -801,8 +780,8 @@ static bool pass_rfc5424(struct parser *self) {
 }
 
 /* Looks for the next stamp where the known formats have one. */
-static bool find_usual_stamp(const struct parser *self, struct stamp *stamp,
-                             struct found_stamp *found) {
+static bool find_next_stamp(const struct parser *self, struct stamp *stamp,
+                            struct found_stamp *found) {
     const struct log_line *out = self->out;
 
     /* Unless the previous stamp looks like a wrapper's, a quick check decides whether to go on.
@@ -820,91 +799,16 @@ static bool find_usual_stamp(const struct parser *self, struct stamp *stamp,
     return find_stamp(self->at, out->stamp_count == 0, stamp, found);
 }
 
-/* Where a prefix that begins at self->at ends at the latest. */
-static const char *prefix_limit(const struct parser *self) {
-    return self->end - self->at > PREFIX_BYTES_MAX ? self->at + PREFIX_BYTES_MAX : self->end;
-}
-
-/* Do two stamps show about the same moment, in whatever zones? */
-static bool stamps_agree(const struct stamp *a, const struct stamp *b) {
-    const int64_t zone_step_s = 900, delay_max_s = 30;
-    const int64_t apart_s = llabs(a->day_us - b->day_us) / US_PER_S;
-    return (apart_s + delay_max_s) % zone_step_s <= 2 * delay_max_s;
-}
-
-/* Is a stamp written like the first of the line, with other digits? */
-static bool is_like_first(const struct parser *self, struct slice stamp) {
-    const struct slice first = self->first_stamp;
-    for (size_t i = 1; i < first.length && i < stamp.length; i++) {
-        if (first.data[i] != stamp.data[i] && !(is_digit(first.data[i]) && is_digit(stamp.data[i])))
-            return false;
-    }
-    return first.length == stamp.length;
-}
-
-static int count_words(struct slice text) {
-    int count = 0;
-    for (size_t i = 0; i < text.length; i++)
-        count += !is_blank(text.data[i]) && (i == 0 || is_blank(text.data[i - 1]));
-    return count;
-}
-
-/* Looks for the next stamp behind any prefix.  A message must follow it. */
-static bool find_any_stamp(const struct parser *self, struct stamp *stamp,
-                           struct found_stamp *found) {
-    struct log_line *out = self->out;
-    const struct slice text = prefix_next_stamp(self->at, prefix_limit(self), stamp);
-    if (text.length == 0)
-        return false;
-
-    const struct slice prefix = slice_between(self->at, text.data);
-    *found = (struct found_stamp){ text.data, text.data + text.length };
-    if (strpbrk(found->end, " \t") == NULL ||
-        !prefix_is_plausible(prefix, self->vocabulary->programs))
-        return false;
-    if (out->stamp_count > 0 && !stamps_agree(stamp - 1, stamp))
-        return false;
-    /* A time in parentheses belongs to the message, like the start of a slow request. */
-    if (out->stamp_count > 0 && text.data[-1] == '(')
-        return false;
-    /* Another process has written into the middle of this line. */
-    if (out->stamp_count > 0 && is_lower(text.data[-1]) && count_words(prefix) > OUTER_LABELS &&
-        !timestamp_may_follow_tag(text.data))
-        return false;
-    /* A short message between two stamps of one kind has lost its line break. */
-    if (is_like_first(self, text) && !self->is_row && *self->at != '\t' &&
-        count_words(prefix) > 1 && strcspn(prefix.data, ":[#*|") < prefix.length)
-        return false;
-
-    out->is_pasted = true;
-    out->is_doubtful |= out->stamp_count == 0;
-    return true;
-}
-
 /* Reads the next stamp, and passes the header of the wrapper that it belongs to.  Returns false if
- * there is none in a usual place or, with `anywhere`, behind any prefix. */
-static inline bool pass_stamp(struct parser *self, bool anywhere) {
+ * there is none. */
+static inline bool pass_stamp(struct parser *self) {
     struct log_line *out = self->out;
     struct stamp *stamp = &out->stamps[out->stamp_count];
     struct found_stamp found;
-    if (out->stamp_count == STAMPS_MAX ||
-        !(anywhere ? find_any_stamp(self, stamp, &found) : find_usual_stamp(self, stamp, &found)))
+    if (out->stamp_count == STAMPS_MAX || !find_next_stamp(self, stamp, &found))
         return false;
 
-    /* What follows a wrapper that has named the writer is the program's own. */
-    const bool is_named = out->stamp_count > 0 && out->source.length > 0 && !out->has_labels;
-    if (found.start > self->at && !is_named && (self->thorough || is_letter(*self->at))) {
-        const struct slice prefix = slice_between(self->at, found.start);
-        if (is_rest_of_message(prefix))
-            out->interrupts = true;
-        else if (!is_progress(prefix))
-            add_labels(self, prefix);
-    }
-
-    if (out->stamp_count++ == 0)
-        self->first_stamp = slice_between(found.start, found.end);
-
-    self->is_row |= stamp->form == STAMP_TABLE || (out->stamp_count > 1 && *self->at == '\t');
+    out->stamp_count++;
     out->written_stamp = slice_between(found.start, found.end);
     self->before = slice_between(self->after_stamp, found.start);
     self->at = found.end;
@@ -934,42 +838,13 @@ static inline const char *record_at(const char *at) {
     return *at == '{' && *skip_blanks(at + 1) == '"' ? at : NULL;
 }
 
-/* Looks for a record behind any prefix, and passes that prefix.  Only a record with a message and
- * a time is a line of its own; any other is part of a prefix or of a message. */
-static const char *find_any_record(struct parser *self) {
-    const char *limit = prefix_limit(self);
-    for (const char *at = self->at; at < limit; at++) {
-        struct record record;
-        struct stamp stamp;
-        if (*at != '{' || record_at(at) == NULL)
-            continue;
-        if (prefix_next_stamp(self->at, at, &stamp).length > 0)
-            return NULL;
-
-        record_read(at, self->vocabulary->writer_keys, &self->buffers->record, &record);
-        if (!record.stamped || (record.message.data == NULL && self->out->stamp_count > 0))
-            continue;
-        if (self->out->stamp_count > 0 &&
-            !prefix_is_plausible(slice_between(self->at, at), self->vocabulary->programs))
-            return NULL;
-
-        add_labels(self, slice_between(self->at, at));
-        self->out->is_pasted = true;
-        self->after_stamp = at;
-        return at;
-    }
-
-    return NULL;
-}
-
 /* Is the record's message a whole line of another program, with its own stamp? */
 static bool holds_line(const struct record *record) {
     struct stamp stamp;
     struct found_stamp found;
-    return record->message.length > 0 && record->end != NULL && !record->wraps &&
+    return record->message.length > 0 && record->end != NULL &&
            (record_at(record->message.data) != NULL ||
-            (find_stamp(record->message.data, false, &stamp, &found) && stamp.form != STAMP_CLOCK &&
-             (!record->stamped || stamps_agree(&record->stamp, &stamp))));
+            (find_stamp(record->message.data, false, &stamp, &found) && stamp.form != STAMP_CLOCK));
 }
 
 /* The writer that a collector of logs has named in the fields of its record, if any. */
@@ -991,32 +866,18 @@ static struct slice collected_from(struct slice pairs) {
     return (struct slice){ 0 };
 }
 
-/* Is the message of a record that names a writer another program's line without a stamp, as in a
- * stack trace?  A program's own record may name a host, too, but it also has a level. */
-static bool holds_stampless_line(const struct parser *self, const struct record *record) {
-    return self->is_export || record->key == KEY_LINE ||
-           (slice_find(record->pairs, slice_of("level")) == NULL &&
-            slice_find(record->pairs, slice_of("severity")) == NULL);
-}
-
-/* Reads what an export has added to a record: another around it, or columns after it. */
-static void read_export(struct parser *self, struct record *record) {
-    const struct slice writer =
-        record->host.length == 0 ? collected_from(record->pairs) : (struct slice){ 0 };
-    const bool is_collected = writer.length > 0 && record->key != KEY_OTHER;
-
-    const bool has_own_stamp = holds_line(record);
-    if (has_own_stamp || (is_collected && holds_stampless_line(self, record))) {
-        record->wraps = true;
-        self->out->is_pasted = true;
-        self->out->is_exported = is_collected && has_own_stamp;
+/* Recognises the record of a collector, and takes the writer from its fields.  A program's own
+ * record may name a host, too, but it also has a level. */
+static void read_collected(struct record *record) {
+    record->wraps |= record->may_wrap && holds_line(record);
+    const bool may_be_collected =
+        record->wraps ||
+        (record->may_wrap && slice_find(record->pairs, slice_of("level")) == NULL &&
+         slice_find(record->pairs, slice_of("severity")) == NULL);
+    if (may_be_collected && record->host.length == 0) {
+        record->host = collected_from(record->pairs);
+        record->wraps |= record->host.length > 0;
     }
-
-    if (record->wraps)
-        add_labels(self, writer);
-    if (record->end != NULL && self->out->rest.length == 0 &&
-        (self->is_row || *record->end == '\t' || *record->end == '"'))
-        add_labels(self, slice_between(record->end, self->end));
 }
 
 /* Makes the line's text from the JSON record at `start`: its message, then its other fields as
@@ -1024,15 +885,7 @@ static void read_export(struct parser *self, struct record *record) {
 static bool read_record(struct parser *self, const char *start) {
     struct log_line *out = self->out;
     struct record record;
-    record_read(start, self->vocabulary->writer_keys, &self->buffers->record, &record);
-
-    /* Loki puts the labels of a line before it, as a record. */
-    if (!record.stamped && record.message.data == NULL && record.end != NULL &&
-        is_blank(*record.end)) {
-        add_labels(self, slice_between(start, record.end));
-        self->at = record.end;
-        return false;
-    }
+    record_read(start, self->writer_keys, &self->buffers->record, &record);
 
     /* Another record may follow on the same line.  After a truncated one, it is recognised by
      * starting with the same key. */
@@ -1049,9 +902,9 @@ static bool read_record(struct parser *self, const char *start) {
         out->rest = slice_between(next, self->end);
         if (truncated) {
             /* Parse again without the next record, which was taken for a part of this one. */
-            char *cut = writable(self, next);
+            char *cut = self->buffers->line + (next - self->buffers->line);
             *cut = '\0';
-            record_read(start, self->vocabulary->writer_keys, &self->buffers->record, &record);
+            record_read(start, self->writer_keys, &self->buffers->record, &record);
             *cut = '{';
         }
     }
@@ -1059,8 +912,8 @@ static bool read_record(struct parser *self, const char *start) {
     if (record.stamped && out->stamp_count < STAMPS_MAX)
         out->stamps[out->stamp_count++] = record.stamp;
     out->plain = (struct slice){ 0 };
-    if (self->thorough && !self->unwrapped)
-        read_export(self, &record);
+    if (!self->unwrapped)
+        read_collected(&record);
     if (record.wraps && !self->unwrapped) {
         unwrap(self, &record);
         return false;
@@ -1090,105 +943,6 @@ static bool read_record(struct parser *self, const char *start) {
     return true;
 }
 
-/* ---- what follows the message ---------------------------------------------------------------- */
-
-/* Ends the loaded line here. */
-static void cut_at(struct parser *self, const char *end) {
-    *writable(self, end) = '\0';
-    self->end = end;
-    self->out->plain = slice_between(self->out->plain.data, end);
-    self->out->is_pasted = true;
-}
-
-/* Where a line begins whose stamp is at `stamp`, if it has as many words before that as this one.
- */
-static const char *start_of_line(const struct parser *self, const char *stamp) {
-    const char *at = stamp;
-    for (int words = count_words(slice_between(self->out->plain.data, self->first_stamp.data));
-         words > 0; words--) {
-        while (at > self->at && is_blank(at[-1]))
-            at--;
-        while (at > self->at && !is_blank(at[-1]))
-            at--;
-    }
-
-    return at;
-}
-
-/* Markdown turns line breaks into blanks.  If a stamp like the first follows, no earlier and with
- * a message of its own, this leaves its line in `rest`. */
-static void split_at_lost_break(struct parser *self) {
-    const struct stamp *first = self->out->stamps;
-    const char after_first = self->first_stamp.data[self->first_stamp.length];
-    struct stamp stamp;
-
-    for (const char *at = self->at;;) {
-        const struct slice text = prefix_next_stamp(at, self->end, &stamp);
-        if (text.length == 0)
-            return;
-
-        const char *from = at, *start = start_of_line(self, text.data);
-        at = text.data + text.length;
-        if (!is_like_first(self, text) || *at != after_first || stamp.day != first->day ||
-            stamp.day_us < first->day_us - US_PER_S || start <= from || !is_blank(start[-1]) ||
-            prefix_announces_time(slice_between(from, text.data), self->vocabulary->programs))
-            continue;
-
-        self->out->rest = slice_between(start, self->end);
-        while (start > self->at && is_blank(start[-1]))
-            start--;
-        cut_at(self, start);
-        return;
-    }
-}
-
-/* Adds the labels in these cells, except in one that holds a line of a stack trace. */
-static void add_cells(struct parser *self, struct slice cells) {
-    const char *end = cells.data + cells.length;
-    for (const char *at = cells.data; at < end;) {
-        const char *tab = memchr(at + 1, '\t', (size_t)(end - at - 1));
-        const struct slice cell = slice_between(at, tab != NULL ? tab : end);
-        if (!frame_is_code(cell))
-            add_labels(self, cell);
-        at += cell.length;
-    }
-}
-
-/* Takes the cells of one word on either side of the message for labels. */
-static void read_columns(struct parser *self) {
-    /* Blanks alone separate cells only under a viewer's stamp: programs align their words, too. */
-    if (self->out->stamps->form != STAMP_TABLE && strpbrk(self->at, "\t|") == NULL)
-        return;
-
-    const struct slice row = frame_without_last_cells(slice_between(self->at, self->end));
-
-    /* As behind a prefix, the host that the line itself names is the last label. */
-    const struct slice host = self->out->has_labels ? (struct slice){ 0 } : self->out->source;
-    self->out->source.length -= host.length;
-    if (self->out->stamp_count == 1)
-        add_cells(self, frame_first_cells(self->at, self->vocabulary->programs));
-    add_cells(self, slice_between(row.data + row.length, self->end));
-    /* A stamp that has a column to itself is the viewer's. */
-    if (self->out->stamp_count == 1 && self->out->has_labels &&
-        self->out->stamps->form == STAMP_PLAIN &&
-        strchr("\t|", self->at[strspn(self->at, " ")]) != NULL)
-        self->out->stamps->form = STAMP_TABLE;
-    name_source(self, host);
-
-    cut_at(self, row.data + row.length);
-}
-
-/* A line without a stamp of its own, as in a stack trace, has only the viewer's.  Takes the cells
- * after that stamp for labels, as they would be before a second one. */
-static void read_naming_cells(struct parser *self) {
-    const struct slice cells = frame_naming_cells(self->at);
-    if (cells.length == 0)
-        return;
-
-    add_labels(self, cells);
-    self->out->stamps->form = STAMP_TABLE;
-}
-
 /* ---- a line ---------------------------------------------------------------------------------- */
 
 /* Peels off the wrappers, from the outside in.  Returns true if the innermost line is a record,
@@ -1196,31 +950,15 @@ static void read_naming_cells(struct parser *self) {
 static bool pass_wrappers(struct parser *self) {
     for (;;) {
         const char *record = record_at(self->at);
-        if (record == NULL && pass_stamp(self, false))
-            continue;
-        if (record == NULL && self->thorough)
-            record = find_any_record(self);
-
         if (record != NULL && read_record(self, record))
             return true;
-        if (record == NULL && !(self->thorough && pass_stamp(self, true)))
+        if (record == NULL && !pass_stamp(self))
             return false;
     }
 }
 
-void line_read(struct line_buffers *buffers, const struct vocabulary *vocabulary, struct slice line,
-               enum line_reading reading, struct log_line *out) {
-    const bool thorough = reading != READ_QUICKLY;
-    const size_t framed_bytes = line.length;
-    bool is_row = false;
-    if (thorough)
-        line = frame_remove(buffers->line + (line.data - buffers->line), &is_row);
-
-    out->is_pasted = line.length != framed_bytes;
-    out->is_exported = false;
-    out->is_doubtful = false;
-    out->has_labels = false;
-    out->interrupts = false;
+void line_read(struct line_buffers *buffers, const char *writer_keys, struct slice line,
+               struct log_line *out) {
     out->part = (struct slice){ 0 };
     out->source = (struct slice){ 0 };
     out->rest = (struct slice){ 0 };
@@ -1244,21 +982,10 @@ void line_read(struct line_buffers *buffers, const struct vocabulary *vocabulary
     }
 
     const char *start = skip_prefix(line.data, out);
-    struct parser parser = {
-        buffers,         out,        vocabulary,           .after_stamp = start,
-        .at = start,     .end = end, .thorough = thorough, .is_export = reading == READ_AS_EXPORT,
-        .is_row = is_row
-    };
+    struct parser parser = { buffers,     out,       writer_keys, .after_stamp = start,
+                             .at = start, .end = end };
     if (out->kind == LINE_MESSAGE && pass_wrappers(&parser))
         return;
-
-    if (thorough && out->stamp_count > 0 && !parser.unwrapped) {
-        split_at_lost_break(&parser);
-        if (parser.is_row)
-            read_columns(&parser);
-        else if (out->stamp_count == 1)
-            read_naming_cells(&parser);
-    }
 
     /* The line is no record.  Its text is what precedes the last stamp, `|`, and the message. */
     char *to = put(buffers->text, parser.before, SIZE_MAX);
@@ -1275,7 +1002,7 @@ void line_read(struct line_buffers *buffers, const struct vocabulary *vocabulary
     struct record record;
     record.end = NULL;
     if (tab != NULL && record_at(tab) == tab + 1)
-        record_read(tab + 1, vocabulary->writer_keys, &buffers->record, &record);
+        record_read(tab + 1, writer_keys, &buffers->record, &record);
     /* Flatten the record only if it is whole and reaches to the end of the line. */
     if (record.end != parser.end)
         to = put(to, message, SIZE_MAX);

@@ -5,10 +5,8 @@
 #include <stddef.h>
 
 #include "logs/read/fact.h"
-#include "logs/read/prefix.h"
 #include "logs/read/slice.h"
 #include "logs/read/timestamp.h"
-#include "logs/read/words.h"
 
 enum {
     LOG_LINE_BYTES = 65536, /* longer lines are truncated */
@@ -25,7 +23,6 @@ struct line_buffers {
     char line[LOG_LINE_BYTES + LOG_SLACK_BYTES];
     char wrapped[LOG_LINE_BYTES + LOG_SLACK_BYTES]; /* the line inside a record or RFC 5424 */
     char text[4 * LOG_LINE_BYTES];
-    char labels[LABELS_BYTES];
     struct record_buffers record;
 };
 
@@ -47,11 +44,6 @@ struct log_line {
     size_t bar;                 /* offset of the `|` that replaces the stamp; SIZE_MAX: none */
     struct slice plain;         /* the original text, unless it is JSON */
     struct slice written_stamp; /* the innermost stamp that is not in JSON */
-    bool interrupts;            /* it stands behind an unfinished line of the same writer */
-    bool has_labels;  /* `source` is not a name, but the labels of a prefix: see prefix.h */
-    bool is_pasted;   /* only a thorough reading understands it */
-    bool is_exported; /* it has its own stamp, inside a collector's record that names its writer */
-    bool is_doubtful; /* its first stamp stands behind a prefix of no known form */
     bool damaged;
     struct slice rest; /* another line that follows without a line break */
 };
@@ -60,22 +52,10 @@ struct log_line {
  * mark and trailing blanks.  Its passwords are hidden, so that nothing made of it can show one. */
 struct slice line_load(struct line_buffers *buffers, struct slice bytes, bool may_have_colours);
 
-enum line_reading {
-    READ_QUICKLY,
-    /* This is slower: it also looks for frames, columns, unknown prefixes and lost line breaks, and
-     * may change the loaded line. */
-    READ_THOROUGHLY,
-    /* The same, after a line that `is_exported`: the message of such a record is a program's line
-     * even if it has no stamp of its own. */
-    READ_AS_EXPORT,
-};
-
-/* Parses a loaded line or a `rest` of it, which must not be empty. */
-void line_read(struct line_buffers *buffers, const struct vocabulary *vocabulary, struct slice line,
-               enum line_reading reading, struct log_line *out);
-
-/* Is this the key of a JSON record's message or time? */
-bool line_is_record_key(struct slice key);
+/* Parses a loaded line or a `rest` of it, which must not be empty.  `writer_keys` are the keys of
+ * JSON that name the writer, as a list for slice_among(). */
+void line_read(struct line_buffers *buffers, const char *writer_keys, struct slice line,
+               struct log_line *out);
 
 /* Where in `plain` another line starts in mid-word, or NULL.  Too slow to call for every line. */
 const char *line_splice(const struct log_line *self);

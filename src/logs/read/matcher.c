@@ -20,7 +20,6 @@
 #include "logs/read/rules.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
-#include "logs/read/words.h"
 
 enum { SAME_MAX = 16 }; /* how often a `same` rule may match in one line */
 
@@ -38,7 +37,6 @@ struct listed_rule {
     const struct log_rule *rule;
     uint16_t set; /* which one it is in */
     enum rivalry rivalry;
-    bool is_step;        /* it is a line of a `step` block */
     struct regex *regex; /* NULL until it is needed */
 };
 
@@ -52,12 +50,11 @@ struct match_tables {
 struct matcher {
     LIST(struct matcher_rules) sets;
     size_t rule_count; /* in all of them */
-    struct vocabulary vocabulary;
+    char writer_keys[1024];
     bool no_memory;
     struct match_tables *tables; /* NULL unless it is compiled */
     /* ---- of the current line */
     struct slice line;
-    bool wants_steps;
     size_t next;                /* the index of the prefilter's next candidate */
     uint32_t won_in[NO_RIVALS]; /* the last set in which such a rule has matched, or UINT32_MAX */
     struct listed_rule *matched;
@@ -98,24 +95,8 @@ void matcher_close(struct matcher *self) {
 
 /* ---- adding rules ---------------------------------------------------------------------------- */
 
-/* Appends to a list of the vocabulary.  Returns false, and adds nothing, if it is full. */
-static bool add_words(char list[VOCABULARY_BYTES], const char *words) {
-    const size_t used = strlen(list);
-    if (used + strlen(words) >= VOCABULARY_BYTES)
-        return false;
-
-    text_copy(list + used, VOCABULARY_BYTES - used, words);
-    return true;
-}
-
-static bool extend_vocabulary(struct vocabulary *vocabulary, const struct log_system *system) {
-    const char *names = text_temp("%s %s%s", system->name, system->reads, system->programs);
-    return add_words(vocabulary->programs, system->is_common ? system->programs : names) &&
-           add_words(vocabulary->writer_keys, system->writer_keys);
-}
-
-const struct vocabulary *matcher_vocabulary(const struct matcher *self) {
-    return &self->vocabulary;
+const char *matcher_writer_keys(const struct matcher *self) {
+    return self->writer_keys;
 }
 
 /* Appends a set, which owns the file unless this fails. */
@@ -123,8 +104,10 @@ static enum err add_set(struct matcher *self, struct rule_file *file, struct err
     const size_t rule_count = self->rule_count + file->rules.count;
     if (rule_count > PREFILTER_RULES_MAX)
         return err_describe(info, ERR_USAGE, "there are more than %d rules", PREFILTER_RULES_MAX);
-    if (!extend_vocabulary(&self->vocabulary, &file->system))
-        return err_describe(info, ERR_USAGE, "the rules name too many programs or keys");
+
+    const size_t used = strlen(self->writer_keys);
+    if (used + strlen(file->system.writer_keys) >= sizeof self->writer_keys)
+        return err_describe(info, ERR_USAGE, "the rules have too many keys in `= writer in`");
     if (!list_grow(&self->sets, 1))
         return logs_no_memory(info);
 
@@ -133,6 +116,7 @@ static enum err add_set(struct matcher *self, struct rule_file *file, struct err
         earlier->is_replaced |= text_equal(earlier->file->system.name, file->system.name);
     }
 
+    text_copy(self->writer_keys + used, sizeof self->writer_keys - used, file->system.writer_keys);
     self->rule_count = rule_count;
     self->sets.data[self->sets.count++] = (struct matcher_rules){ .file = file };
     return ERR_NONE;
@@ -182,7 +166,6 @@ static bool list_rule(struct match_tables *tables, const struct log_rule *rule, 
         .rule = rule,
         .set = set,
         .rivalry = rivalry_of(rule),
-        .is_step = rule->cause != NULL && rule->cause->kind == CAUSE_STEP,
     };
 
     struct pattern pattern;
@@ -248,9 +231,6 @@ static bool find_match(struct matcher *self, struct listed_rule *listed, struct 
 
 /* Would a match of this rule count for the current line? */
 static bool is_wanted(const struct matcher *self, const struct listed_rule *listed) {
-    if (listed->is_step && !self->wants_steps)
-        return false;
-
     /* The rules come in ascending order, so those of one system are adjacent. */
     return listed->rivalry == NO_RIVALS || self->won_in[listed->rivalry] != listed->set;
 }
@@ -259,9 +239,8 @@ bool matcher_has_failed(const struct matcher *self) {
     return self->no_memory;
 }
 
-void matcher_begin(struct matcher *self, struct slice line, bool wants_steps) {
+void matcher_begin(struct matcher *self, struct slice line) {
     self->line = line;
-    self->wants_steps = wants_steps;
     self->won_in[AMONG_MEANINGS] = UINT32_MAX;
     self->won_in[AMONG_CAUSES] = UINT32_MAX;
     self->repeats_left = 0;

@@ -8,7 +8,6 @@
 #include "logs/read/fact.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
-#include "logs/read/words.h"
 
 struct matcher;
 
@@ -25,8 +24,8 @@ bool matcher_compile(struct matcher *self);
  * facts stay valid. */
 void matcher_free_tables(struct matcher *self);
 
-/* Starts on the `text` of a parsed line.  The rules of `step` blocks apply only if wanted. */
-void matcher_begin(struct matcher *self, struct slice line, bool wants_steps);
+/* Starts on the `text` of a parsed line. */
+void matcher_begin(struct matcher *self, struct slice line);
 
 /* The part of the line that the next rule matches, or NULL.  Per system only the first matching
  * rule counts, plus all that only declare something.  `same` counts as often as it matches. */
@@ -39,8 +38,9 @@ bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *ou
 /* Has memory run out in matcher_next(), so that a match may have been missed? */
 bool matcher_has_failed(const struct matcher *self);
 
-/* It grows as rules are added, and lives as long as the matcher. */
-const struct vocabulary *matcher_vocabulary(const struct matcher *self);
+/* The keys of all `= writer in` settings, for line_read().  The list grows as rules are added, and
+ * lives as long as the matcher. */
+const char *matcher_writer_keys(const struct matcher *self);
 
 /* The rules that were added last, which live as long as the matcher.  There must be some. */
 const struct rule_file *matcher_last_rules(const struct matcher *self);

@@ -8,22 +8,17 @@
 
 #include "core/base/calendar.h"
 #include "core/base/error.h"
-#include "core/base/macros.h"
-#include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "logs/read/builder.h"
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
 #include "logs/read/matcher.h"
-#include "logs/read/mentions.h"
-#include "logs/read/prefix.h"
 #include "logs/read/reader_state.h"
 #include "logs/read/slice.h"
 #include "logs/read/stems.h"
 #include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
-#include "logs/read/words.h"
 
 /* Two logs cover the same days if they end within this time of each other. */
 #define SAME_DAYS_US (31 * US_PER_DAY)
@@ -68,8 +63,6 @@ void log_reader_close(struct log_reader *self) {
         free(input);
     }
 
-    mentions_close(&self->mentions);
-    free(self->notable.data);
     free(self->matches.data);
     free(self->matched.data);
     matcher_close(self->matcher);
@@ -87,7 +80,7 @@ static const char *why_no_log(const struct log_input *self) {
         return self->refusal;
     if (self->lines == 0)
         return "is empty";
-    if (self->lines == self->unstamped)
+    if (self->lines == self->unstamped && !self->has_facts)
         return "has no time stamp in a form that ringleader knows";
 
     return self->needs_facts && !self->has_facts ? "is not a log" : NULL;
@@ -128,30 +121,9 @@ static bool to_stems(struct log_reader *self, const char **paths, size_t count) 
     return good;
 }
 
-/* The host or container that an origin's lines name, or "".  Of several labels it is the one that
- * tells it from the other origins with facts.  Returns NULL if memory runs out. */
-static const char *source_of(struct log_reader *self, const struct log_input *input,
-                             const struct origin *origin) {
-    const char *all[64];
-    size_t count = 0;
-    if (!origin->has_labels)
-        return origin->source;
-
-    for (size_t i = 0; i < input->origins.count && count < COUNT_OF(all); i++) {
-        const struct origin *other = &input->origins.data[i];
-        if (other->has_labels && other->builder.stamped && (other->has_facts || !input->has_facts))
-            all[count++] = other->source;
-    }
-
-    /* No cluster has so many members that each write one line. */
-    const bool has_counter =
-        input->origins.count > NODES_MAX && input->origins.count >= input->lines - input->unstamped;
-
-    /* If no line that matters has a prefix, this one only seems to have one. */
-    return pool_name(&self->pool, count > 0
-                                      ? prefix_writer(origin->source, all, count, has_counter,
-                                                      matcher_vocabulary(self->matcher)->programs)
-                                      : slice_of(""));
+/* Has it a line with a timestamp, or one that matches a rule? */
+static bool has_content(const struct origin *origin) {
+    return origin->builder.stamped || origin->builder.facts.count > 0;
 }
 
 /* Do the lines of this origin's file name only one host, while those of another file in the input
@@ -160,9 +132,11 @@ static bool goes_by_file(const struct log_input *input, const struct origin *ori
     bool has_hostless = false;
     for (size_t i = 0; i < input->origins.count; i++) {
         const struct origin *other = &input->origins.data[i];
-        if (other->part == origin->part && other->source != origin->source && other->has_facts)
+        if (other->builder.facts.count == 0)
+            continue;
+        if (other->part == origin->part && other->source != origin->source)
             return false;
-        has_hostless |= other->has_facts && other->part_length > 0 && other->source_length == 0;
+        has_hostless |= other->part_length > 0 && other->source_length == 0;
     }
 
     return has_hostless;
@@ -176,9 +150,8 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
     const char **names = malloc((input->origins.count + 1) * sizeof *names);
     size_t parts = 0;
 
-    /* Collect the files' names, of origins that have a line with a time (`stamped`). */
     for (size_t i = 0; names != NULL && i < input->origins.count; i++) {
-        if (origins[i].builder.stamped && *origins[i].part != '\0')
+        if (has_content(&origins[i]) && *origins[i].part != '\0')
             names[parts++] = origins[i].part;
     }
 
@@ -190,15 +163,11 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
     /* The stems are packed at the front of `names`.  Going backwards moves each to its origin's
      * place without overwriting one that is still needed. */
     for (size_t i = input->origins.count; i-- > 0;) {
-        const char *source = source_of(self, input, &origins[i]);
-        if (source == NULL) {
-            free(names);
-            return NULL;
-        }
+        const char *source = origins[i].source;
 
         /* The host "localhost" tells no member from another, so the file's name is better. */
         const char *part =
-            origins[i].builder.stamped && *origins[i].part != '\0' ? names[--parts] : NULL;
+            has_content(&origins[i]) && *origins[i].part != '\0' ? names[--parts] : NULL;
         const bool is_nameless = *source == '\0' || text_equal(source, "localhost");
         names[i] =
             part != NULL && (is_nameless || goes_by_file(input, &origins[i])) ? part : source;
@@ -304,18 +273,6 @@ static int64_t better_year_us(const struct log_reader *self, const struct date_s
     return 0;
 }
 
-/* If all lines of an origin have only a viewer's stamp, other origins of the input may show the
- * zone of that viewer.  Returns the dates of such an origin, or NULL. */
-static const struct date_state *viewer_of(const struct log_input *input,
-                                          const struct origin *origin) {
-    for (size_t i = 0; !origin->dates.has_own_stamps && i < input->origins.count; i++) {
-        if (input->origins.data[i].dates.has_viewer)
-            return &input->origins.data[i].dates;
-    }
-
-    return NULL;
-}
-
 /* Some tools export the newest line first.  A single step back is only a late line. */
 static enum direction direction_of(const struct log_input *input) {
     uint64_t back = 0, forward = 0;
@@ -327,18 +284,15 @@ static enum direction direction_of(const struct log_input *input) {
     return back > 1 && back > forward ? NEWEST_FIRST : OLDEST_FIRST;
 }
 
-/* Adds an origin's lines to the result, if they have a time.  Returns false if memory runs out. */
+/* Adds an origin's lines to the result, if it has content.  Returns false if memory runs out. */
 static bool add_log(struct log_reader *self, const struct log_input *input, struct origin *origin,
                     struct log log) {
     struct builder *lines = &origin->builder;
-    if (!lines->stamped)
+    if (!has_content(origin))
         return true;
 
     builder_shift(lines, better_year_us(self, &origin->dates));
-    const struct date_state *viewer = viewer_of(input, origin);
-    const struct date_state *dates = viewer != NULL ? viewer : &origin->dates;
-    if (viewer != NULL)
-        builder_shift(lines, -viewer->viewer_ahead_us);
+    const struct date_state *dates = &origin->dates;
 
     /* A rotated part may lack the lines that show the zone.  Take it from another part. */
     const struct date_state *sibling = NULL;
@@ -357,8 +311,6 @@ static bool add_log(struct log_reader *self, const struct log_input *input, stru
     if (sibling != NULL)
         builder_shift(lines, -sibling->local_zone_s * US_PER_S);
     log.zoned = dates->zoned || sibling != NULL;
-    log.excerpt = origin->excerpt;
-    log.pid = origin->pid;
     log.dated = origin->dates.dated;
     log.lacks_days = !origin->dates.has_days;
 
@@ -405,7 +357,6 @@ static const char **stems_of(struct log_reader *self) {
 const struct facts *log_reader_finish(struct log_reader *self) {
     /* Whoever analyses the facts can use this memory. */
     matcher_free_tables(self->matcher);
-    self->facts.programs = matcher_vocabulary(self->matcher)->programs;
     order_parts(self);
     const char **stems = stems_of(self);
     bool good = stems != NULL;
@@ -420,8 +371,6 @@ const struct facts *log_reader_finish(struct log_reader *self) {
         if (stems[i] == NULL || is_copy(self, stems, i))
             continue;
 
-        const bool is_paste = word_is_generic(slice_of(stems[i]), self->facts.programs) ||
-                              (self->inputs.count == 1 && input->excerpts.number > 0);
         const char *previous = i > 0 ? self->inputs.data[i - 1]->path : input->path;
         const bool follows_hole = stems_skip_a_part(previous, input->path);
         const char **sources = sources_of(self, input);
@@ -432,7 +381,6 @@ const struct facts *log_reader_finish(struct log_reader *self) {
                 .path = input->path,
                 .stem = stems[i],
                 .source = sources[a],
-                .is_paste = is_paste,
                 .file = (uint32_t)i,
                 .follows_hole = follows_hole,
             };
@@ -453,36 +401,6 @@ const struct facts *log_reader_finish(struct log_reader *self) {
     self->facts.logs = self->logs.data;
     self->facts.log_count = self->logs.count;
     self->facts.skipped = self->skipped.data;
-    self->facts.notable = self->notable.data;
-    self->facts.notable_count = self->facts.lines <= EXCERPT_LINES_MAX ? self->notable.count : 0;
     self->facts.skipped_count = self->skipped.count;
     return good ? &self->facts : NULL;
-}
-
-void log_reader_skip_mentions(struct log_reader *self) {
-    mentions_close(&self->mentions);
-}
-
-const struct mentions *log_reader_mentions(struct log_reader *self) {
-    const struct log_input *input = NULL;
-    const char **sources = NULL;
-
-    for (size_t i = 0; i < self->mentions.lines.count; i++) {
-        struct mention *line = &self->mentions.lines.data[i];
-        if (sources == NULL || line->input != input) {
-            input = line->input;
-            free(sources);
-            sources = sources_of(self, input);
-        }
-        if (sources == NULL)
-            return NULL;
-
-        line->writer = sources[line->origin];
-        if (line->at_us != TIME_NEVER)
-            line->at_us += better_year_us(self, &input->origins.data[line->origin].dates);
-    }
-
-    free(sources);
-    mentions_sort(&self->mentions);
-    return &self->mentions;
 }

@@ -1,6 +1,6 @@
 /* What a reader and its inputs consist of.  The bytes of a log pass through
  *
- *     files.c -> layout.c -> input.c -> line.c, timestamp.c, matcher.c -> builder.c
+ *     files.c -> input.c -> line.c, timestamp.c, matcher.c -> builder.c
  *
  * and reader.c, which owns all inputs, assembles `struct facts` from them. */
 #pragma once
@@ -11,23 +11,16 @@
 #include <sys/types.h>
 
 #include "logs/read/builder.h"
-#include "logs/read/excerpts.h"
 #include "logs/read/fact.h"
 #include "logs/read/line.h"
 #include "logs/read/list.h"
-#include "logs/read/mentions.h"
 #include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
 
-/* One of the processes whose lines are in an input. */
+/* The lines of an input that have the same file and host in their prefix. */
 struct origin {
     const char *part, *source; /* as in `struct log_line`; interned */
     size_t part_length, source_length;
-    bool has_labels; /* as in `struct log_line` */
-    bool has_facts;
-    int64_t grain_us;      /* the precision of its first line's only stamp, or 0 */
-    uint32_t excerpt, pid; /* as in `struct excerpts` */
-    bool is_sentinel;
     struct date_state dates;
     struct builder builder;
 };
@@ -51,19 +44,15 @@ struct log_input {
     dev_t device;       /* with `inode`, identifies the file; else 0 */
     ino_t inode;
     LIST(struct origin) origins;
-    size_t last;           /* the origin of the previous line */
-    const char *tail_file; /* the file in tail's last header */
-    struct excerpts excerpts;
+    size_t last;                /* the origin of the previous line */
+    const char *tail_file;      /* the file in tail's last header */
     LIST(char) partial;         /* an unfinished line */
     bool partial_is_cut;        /* … which was truncated */
     struct split_line split[2]; /* of stdout and of stderr */
     int64_t first_us;           /* of its first line with a stamp */
     uint64_t line_no, lines, unstamped, damaged;
-    uint64_t pasted_line_no;     /* of the last line that needed a thorough reading */
-    bool is_export;              /* some line has had `is_exported` */
-    bool was_doubtful;           /* `is_doubtful` of the last line with a stamp */
-    struct stamp lone_stamp;     /* one on a line of its own, for the lines after it … */
-    bool has_lone_stamp;         /* … until one of them has its own */
+    struct stamp lone_stamp;     /* one on a line of its own, which heads the next line … */
+    uint64_t headed_line_no;     /* … with this number; 0: none */
     LIST(struct sample) samples; /* the first few stamped lines, then ever fewer */
     bool has_nul, has_escape;    /* among its bytes so far; if not, no line is searched for one */
     bool has_facts;
@@ -79,10 +68,8 @@ struct log_reader {
     struct pool pool;
     LIST(struct log_input *) inputs;
     size_t origin_count, fact_count; /* of all inputs */
-    struct mentions mentions;
-    LIST(struct notable_line) notable;
-    LIST(struct fact) matches;  /* of the current line */
-    LIST(struct slice) matched; /* the part of the line that each has matched */
+    LIST(struct fact) matches;       /* of the current line */
+    LIST(struct slice) matched;      /* the part of the line that each has matched */
     /* The result of log_reader_finish(). */
     struct facts facts;
     LIST(struct log) logs;

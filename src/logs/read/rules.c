@@ -24,8 +24,10 @@ static const char *const meaning_words[] = {
 };
 
 const char *const cause_kind_words[CAUSE_KIND_COUNT] = {
-    [CAUSE_FAULT] = "cause",     [CAUSE_REQUEST] = "request", [CAUSE_OBSTACLE] = "obstacle",
-    [CAUSE_SYMPTOM] = "symptom", [CAUSE_STEP] = "step",
+    [CAUSE_FAULT] = "cause",
+    [CAUSE_REQUEST] = "request",
+    [CAUSE_OBSTACLE] = "obstacle",
+    [CAUSE_SYMPTOM] = "symptom",
 };
 
 /* ---- settings -------------------------------------------------------------------------------- */
@@ -92,8 +94,6 @@ static bool read_setting(struct reader *words, struct log_system *out) {
         return read_names(words, out->borrows);
     if (reader_word(words, "reads"))
         return read_names(words, out->reads);
-    if (reader_word(words, "programs"))
-        return read_names(words, out->programs);
     if (reader_word(words, "writer"))
         return reader_word(words, "in") && read_names(words, out->writer_keys);
     if (reader_word(words, "runs"))
@@ -305,7 +305,7 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
 
     for (size_t i = 0; i < self->causes.count; i++) {
         const struct log_cause *cause = self->causes.data[i];
-        if (cause->advice[0] == '\0' && cause->kind != CAUSE_STEP)
+        if (cause->advice[0] == '\0')
             return err_describe(info, ERR_USAGE, "%s:%d:1: `%.40s` has no `advice`", name,
                                 cause->line, cause->name);
     }

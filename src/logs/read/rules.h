@@ -25,13 +25,10 @@
     X(FOLLOWS, "follows", "it follows {who}, or a leader that it does not name")                   \
     X(NAMES, "names", "it says that {who} leads, or that it has a leader")                         \
     X(RIVAL, "rival", "it hears {who} act as a leader")                                            \
-    X(SEEKS, "seeks", "it looks for its leader at {who}, which need not lead")                     \
     X(LOST, "lost", "it gives up its leader {who}")                                                \
     X(LEADERLESS, "leaderless", "it knows no leader, though others may have one")                  \
     X(PRE_VOTE, "pre-vote", "it misses a leader, and prepares an election")                        \
     X(CANDIDATE, "candidate", "it starts an election")                                             \
-    X(MISSED, "missed", "it has lost contact with {who}, which need not lead")                     \
-    X(HEARS, "hears", "it hears {who}")                                                            \
     X(START, "start", "a process starts")                                                          \
     X(STOP, "stop", "it begins to shut down")                                                      \
     X(CRASHED, "crashed", "its server has stopped without being asked to")                         \
@@ -40,7 +37,7 @@
     X(FOREIGN, "foreign", "it is something else, which these rules would misread")                 \
     X(PRODUCT, "product", "it is this one of the products that the rules read")                    \
     X(NOTE, "note", "only what its fields say")                                                    \
-    X(CAUSE, "cause", "it shows a cause or other trouble") /* last: only blocks have it */
+    X(CAUSE, "cause", "it shows a known problem") /* last: only blocks have it */
 
 enum meaning {
 #define X(symbol, word, says) MEANS_##symbol,
@@ -55,6 +52,8 @@ enum meaning {
 #define MEANS_LED (MEANS(STEPS_DOWN) | MEANS(RESIGNS))
 #define MEANS_WHO_LEADS (MEANS(FOLLOWS) | MEANS(NAMES) | MEANS(RIVAL))
 #define MEANS_NO_LEADER (MEANS(LOST) | MEANS(LEADERLESS) | MEANS(PRE_VOTE) | MEANS(CANDIDATE))
+/* The line shows something that happens once, rather than a state. */
+#define MEANS_EVENT (MEANS(LEADER) | MEANS_LED | MEANS(START) | MEANS(STOP) | MEANS(CRASHED))
 /* The line shows whether its writer leads. */
 #define MEANS_ROLE                                                                                 \
     (MEANS_LEADING | MEANS_LED | MEANS(FOLLOWER) | MEANS(FOLLOWS) | MEANS(LOST) |                  \
@@ -69,7 +68,6 @@ enum cause_kind {
     CAUSE_REQUEST,  /* the same, where somebody asked for it */
     CAUSE_OBSTACLE, /* why no other took over */
     CAUSE_SYMPTOM,  /* nothing, but they are worth telling */
-    CAUSE_STEP,     /* nothing, and they are no trouble: they are told only of an excerpt */
     CAUSE_KIND_COUNT
 };
 
@@ -138,10 +136,14 @@ struct log_system {
     int runner_count;
     char sentinel[LOG_WORD_BYTES]; /* `= sentinel operator`: its word for one; "sentinel" */
     char reads[LOG_WORDS_BYTES]; /* `= reads valkey`: other names for --system, in the same form */
-    char programs[LOG_WORDS_BYTES];    /* `= programs mongod`: in the same form */
     char writer_keys[LOG_WORDS_BYTES]; /* `= writer in node.name`: in the same form */
     bool is_common;                    /* `= common`: no system, but causes that strike any */
 };
+
+/* Does the sentence of the rule have this field, such as "{who}"? */
+static inline bool rule_says(const struct log_rule *rule, const char *field) {
+    return rule->says != NULL && strstr(rule->says, field) != NULL;
+}
 
 /* Does the rule only state names, rather than an event? */
 static inline bool rule_only_declares(const struct log_rule *rule) {

@@ -95,14 +95,12 @@ static bool take_weekday(const char **at) {
 }
 
 /* Consumes what stands between a date and its time: blanks, ", " or " @ ". */
-static inline bool take_gap(const char **at, struct stamp *out) {
+static inline bool take_gap(const char **at) {
     const char *end = *at + (**at == ',');
     if (!is_blank(*end))
         return false;
 
     end = skip_blanks(end);
-    if (**at == ',' || *end == '@')
-        out->form = STAMP_TABLE;
     *at = *end == '@' ? skip_blanks(end + 1) : end;
     return true;
 }
@@ -244,7 +242,7 @@ static const char *read_year_first(const char *at, struct stamp *out) {
         return NULL;
 
     const bool has_t = take(&at, 'T');
-    if (!has_t && !take_gap(&at, out) && !take(&at, '_') && !take(&at, '-'))
+    if (!has_t && !take_gap(&at) && !take(&at, '_') && !take(&at, '-'))
         return NULL;
 
     at = read_clock(at, out);
@@ -279,7 +277,7 @@ static const char *read_month_first(const char *at, struct stamp *out) {
 
     out->form = STAMP_SYSLOG;
     (void)take(&at, ',');
-    if (!take_gap(&at, out) || (take_year(&at, out) && !take_gap(&at, out)))
+    if (!take_gap(&at) || (take_year(&at, out) && !take_gap(&at)))
         return NULL;
 
     at = read_clock(at, out);
@@ -333,7 +331,7 @@ static const char *read_year_last(const char *at, struct stamp *out) {
 
     if (take(&at, ':'))
         (void)take(&at, ':');
-    else if (!take_gap(&at, out))
+    else if (!take_gap(&at))
         return NULL;
 
     at = read_clock(at, out);
@@ -348,7 +346,7 @@ static const char *read_compact(const char *at, size_t digits, struct stamp *out
         return NULL;
 
     if (!take_number(&at, 2, 1, 12, &out->month) || !take_number(&at, 2, 1, 31, &out->day) ||
-        (!take(&at, 'T') && !take_gap(&at, out)))
+        (!take(&at, 'T') && !take_gap(&at)))
         return NULL;
 
     return read_clock(at, out);
@@ -689,98 +687,13 @@ static void settle_zone(struct date_state *self, struct stamp_moment moment,
     self->unzoned_lead += moment.zoned ? -1 : 1;
 }
 
-/* ---- the stamps of a viewer ------------------------------------------------------------------ */
-
-/* A viewer such as Grafana puts its own stamp before each line, in the zone of the browser.  That
- * says nothing about the zones of the programs.  But some lines have no other stamp. */
-
-/* Is the outer one of several stamps a viewer's?  Syslog's is in the zone of the machine. */
-static bool is_viewers(struct stamp_moment outer) {
-    return !outer.zoned && !outer.is_syslog;
-}
-
-/* Is the only stamp of a line a viewer's?  Unless its form shows that, it is if that brings the
- * line closer to the one before it. */
-static bool has_only_viewers(const struct date_state *self, const struct stamp *stamp,
-                             int64_t wall_us) {
-    if (!self->has_viewer)
-        return false;
-
-    return stamp->form == STAMP_TABLE ||
-           llabs(wall_us - self->viewer_ahead_us - self->last_us) <
-               llabs(wall_us - self->local_zone_s * US_PER_S - self->last_us);
-}
-
-/* Before the first line with both stamps, the viewer's were taken for the program's.  Were there
- * such lines, and no others? */
-static bool follows_only_viewers(const struct date_state *self, struct stamp_moment viewer,
-                                 struct stamp_moment own) {
-    if (!self->begun || self->has_viewer || self->zoned)
-        return false;
-
-    return !self->has_own_stamps ||
-           llabs(viewer.wall_us - self->last_us) < llabs(own.wall_us - self->last_us);
-}
-
-/* The viewer's stamp as it would be in the zone of the program's own. */
-static struct stamp_moment in_zone_of(struct stamp_moment viewer, struct stamp_moment own) {
-    viewer.wall_us -= rounded(viewer.wall_us - own.wall_us, QUARTER_US);
-    viewer.zoned = own.zoned;
-    viewer.zone_s = own.zone_s;
-    return viewer;
-}
-
-/* Stores the time of a line in `last_us`, from a viewer's stamp and the program's own.  Returns the
- * precision of that time. */
-static int32_t settle_viewed(struct date_state *self, struct stamp_moment viewer,
-                             struct stamp_moment own, int64_t *moved_us) {
-    const bool is_first_own = follows_only_viewers(self, viewer, own);
-    if (is_first_own) {
-        self->begun = false;
-        self->unzoned_lead = 0;
-    }
-
-    const struct stamp_moment moment = joined(in_zone_of(viewer, own), own);
-    settle_zone(self, moment, moment, moved_us);
-    self->has_viewer = true;
-    self->viewer_ahead_us = rounded(viewer.wall_us - self->last_us, QUARTER_US);
-    if (is_first_own)
-        *moved_us -= self->viewer_ahead_us;
-
-    return moment.grain_us;
-}
-
 /* ---- the time of a line ---------------------------------------------------------------------- */
-
-/* Stores the time of a line in `last_us`, and returns its precision.  `moments` are its `count`
- * stamps, with their dates filled in. */
-static int32_t settle(struct date_state *self, const struct stamp *stamps,
-                      const struct stamp_moment *moments, int count, int64_t *moved_us) {
-    const struct stamp_moment outermost = moments[0];
-    const bool is_viewed =
-        count > 1 && is_viewers(outermost) && are_one_time(outermost, moments[1]);
-
-    /* Combine the stamps, from the outside in. */
-    struct stamp_moment moment = moments[is_viewed ? 1 : 0];
-    for (int i = is_viewed ? 2 : 1; i < count; i++)
-        moment = joined(moment, moments[i]);
-
-    if (is_viewed)
-        moment.grain_us = settle_viewed(self, outermost, moment, moved_us);
-    else if (!moment.zoned && has_only_viewers(self, stamps, moment.wall_us))
-        self->last_us = moment.wall_us - self->viewer_ahead_us;
-    else
-        settle_zone(self, moment, outermost, moved_us);
-
-    self->has_own_stamps |= is_viewed || moment.zoned || stamps->form != STAMP_TABLE;
-    return moment.grain_us;
-}
 
 /* Is this stamp complete, and in the same zone as those before it?  Nearly all are. */
 static bool reveals_nothing(const struct date_state *self, const struct stamp *stamp) {
-    return self->dated && stamp->year != 0 && !stamp->either_order && self->viewer_ahead_us == 0 &&
-           stamp->form != STAMP_TABLE && stamp->zoned == self->last_zoned &&
-           stamp->zone_s == self->zone_s && stamp->zone_s == self->local_zone_s;
+    return self->dated && stamp->year != 0 && !stamp->either_order &&
+           stamp->zoned == self->last_zoned && stamp->zone_s == self->zone_s &&
+           stamp->zone_s == self->local_zone_s;
 }
 
 bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int count,
@@ -833,9 +746,14 @@ bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int 
                                             stamp->form == STAMP_SYSLOG };
     }
 
-    const int32_t grain_us = settle(self, stamps, moments, count, moved_us);
+    /* Combine the stamps, from the outside in. */
+    struct stamp_moment moment = moments[0];
+    for (int i = 1; i < count; i++)
+        moment = joined(moment, moments[i]);
+
+    settle_zone(self, moment, moments[0], moved_us);
     self->has_days |= anchor->month != 0;
     self->begun = true;
-    *out = (struct span){ self->last_us, self->last_us + grain_us - 1 };
+    *out = (struct span){ self->last_us, self->last_us + moment.grain_us - 1 };
     return true;
 }

@@ -11,7 +11,6 @@ enum stamp_form {
     STAMP_PLAIN,
     STAMP_SYSLOG, /* as written by syslog or journalctl: a host name may follow */
     STAMP_CLOCK,  /* a time of day alone */
-    STAMP_TABLE,  /* as a viewer such as Kibana shows it: other columns may follow */
 };
 
 struct stamp {
@@ -40,12 +39,9 @@ struct date_state {
     int32_t zone_s;
     int64_t last_us; /* of the previous line */
     bool last_zoned;
-    bool knows_local;        /* in a log with both kinds, the zone of unzoned stamps is known */
-    int32_t local_zone_s;    /* that zone, or else a guess */
-    int64_t unzoned_lead;    /* lines without a zone minus lines with one */
-    bool has_own_stamps;     /* some line has more than a stamp of the form STAMP_TABLE */
-    bool has_viewer;         /* some line has a viewer's stamp before the program's own … */
-    int64_t viewer_ahead_us; /* … and so much later than the time of that line */
+    bool knows_local;     /* in a log with both kinds, the zone of unzoned stamps is known */
+    int32_t local_zone_s; /* that zone, or else a guess */
+    int64_t unzoned_lead; /* lines without a zone minus lines with one */
     /* Of dates such as 03/05/2024: the first one, and what the next different one has shown. */
     struct stamp first_unordered;
     bool knows_order, day_first;

@@ -1,218 +1,246 @@
-/* The order of the statements, and which of them fit into a brief answer. */
+/* The three parts of the answer.  No statement goes beyond its lines, and each names them. */
 #include "logs/report/account.h"
 
-#include "core/base/macros.h"
 #include "core/base/text.h"
 #include "logs/report/chart.h"
 #include "logs/report/remarks.h"
-#include "logs/report/statements.h"
 #include "logs/report/wording.h"
-#include "report/terminal.h"
 
-enum part { INCIDENTS, ADVICE, BRIEF_TROUBLES, LEADS, UNEXPLAINED, TIMELINE, REMARKS, PART_COUNT };
+enum { SENTENCE_BYTES = 4096 };
 
-/* A brief answer grows by these steps, each as far as it still fits. */
-static const struct growth {
-    enum part part;
-    size_t count;
-} growths[] = {
-    { INCIDENTS, 1 },   { REMARKS, 2 },   { ADVICE, 1 },          { LEADS, 2 },
-    { REMARKS, 4 },     { INCIDENTS, 2 }, { BRIEF_TROUBLES, 2 },  { LEADS, 6 },
-    { ADVICE, 2 },      { INCIDENTS, 3 }, { BRIEF_TROUBLES, 4 },  { LEADS, 10 },
-    { INCIDENTS, 10 },  { REMARKS, 10 },  { BRIEF_TROUBLES, 10 }, { ADVICE, 5 },
-    { UNEXPLAINED, 3 },
+/* The most rows of each list. */
+struct limits {
+    size_t leads, overlaps, changes, problems_of_kind, remarks;
 };
 
 struct account {
+    struct document *out;
     const struct analysis *analysis;
     struct wording words;
-    size_t limit[PART_COUNT]; /* of the statements in each part */
-    struct timeline *picture;
+    struct limits limits;
 };
 
-static size_t at_most(size_t count, size_t limit) {
-    return count < limit ? count : limit;
+/* How many rows at the beginning of a list are left out. */
+static size_t excess(size_t count, size_t limit) {
+    return count > limit ? count - limit : 0;
 }
 
-/* Without an incident, the answer begins with what the lines do not show. */
-static void add_silence(struct document *out, const struct analysis *analysis) {
+static void add_left_out(const struct account *self, size_t count, const char *noun) {
+    if (count > 0)
+        document_add(self->out, BLOCK_REMARK, "-v adds %zu earlier %s%s.", count, noun,
+                     plural(count));
+}
+
+static void add_counts(const struct account *self) {
+    const struct analysis *analysis = self->analysis;
+    const size_t leads = analysis->leads.count, overlaps = analysis->overlaps.count;
+    const size_t changes = analysis->changes.count, problems = analysis->problems.count;
+    document_add(self->out, BLOCK_VERDICT, "\t%zu lead%s%s, %zu event%s, %zu known problem%s.",
+                 leads, plural(leads),
+                 overlaps > 0 ? text_temp(" with %zu overlap%s", overlaps, plural(overlaps)) : "",
+                 changes, plural(changes), problems, plural(problems));
+}
+
+/* ---- who led --------------------------------------------------------------------------------- */
+
+/* Adds what follows the last line of a lead. */
+static void add_ending(const struct account *self, const struct lead *lead, struct text *out) {
+    const struct wording *words = &self->words;
+    const struct log_entry *sequel = lead->sequel;
+    if (lead->is_ended)
+        text_addf(out, "; it %s", wording_deed(words, lead->last).data);
+    else if (sequel == NULL)
+        text_addf(out, "; no known line ends it, and its log ends at %s",
+                  wording_second(words, self->analysis->nodes[lead->node].covered.to_us).data);
+    else if (wording_deed(words, sequel).data[0] != '\0')
+        text_addf(out, "; later it %s (%s)", wording_deed(words, sequel).data,
+                  wording_place(words, sequel).data);
+}
+
+static void add_lead(const struct account *self, const struct lead *lead) {
+    const struct wording *words = &self->words;
+    const struct log_entry *first = lead->first, *last = lead->last;
+    const bool is_one_line = entry_same_line(first, last);
+    struct text lines = text_local(SENTENCE_BYTES);
+    text_add(&lines, wording_place(words, first).data);
+    if (first->log->path != last->log->path)
+        text_addf(&lines, " to %s", wording_place(words, last).data);
+    else if (!is_one_line)
+        text_addf(&lines, " to %llu", (unsigned long long)last->fact->line.number);
+    add_ending(self, lead, &lines);
+
+    document_add(self->out, BLOCK_ROW, "%s\t%s\t%s%s\t%s%s\t%s",
+                 wording_node(words, lead->node).data,
+                 lead->term != FACT_NO_TERM ? short_format("%u", (unsigned)lead->term).data : "",
+                 wording_time(words, first).data, entry_means(first, MEANS(LEADER)) ? "" : "?",
+                 is_one_line && !lead->is_ended ? "" : wording_time(words, last).data,
+                 lead->is_ended ? "" : "?", lines.data);
+}
+
+static void add_overlap(const struct account *self, const struct overlap *overlap) {
+    const struct wording *words = &self->words;
+    const bool has_length = overlap->interval.is_known;
+    document_add(
+        self->out, BLOCK_ITEM, "%s %s and %s both claim the lead%s%s%s (%s, %s).%s",
+        wording_time(words, overlap->first).data, wording_node(words, overlap->earlier->node).data,
+        wording_node(words, overlap->later->node).data, has_length ? " for " : "",
+        has_length ? wording_interval(overlap->interval).data : "",
+        overlap->assumes_clocks ? ", by clocks that were not compared" : "",
+        wording_place(words, overlap->later->first).data,
+        wording_place(words, overlap->earlier->last).data,
+        self->analysis->system->leading == LEADS_BY_MAJORITY ? " Only one can have had a majority."
+                                                             : "");
+}
+
+static void add_leads(const struct account *self, struct timeline *picture) {
+    const struct analysis *analysis = self->analysis;
     const struct log_system *system = analysis->system;
-    const char *what = analysis->leads.count == 0 ? "who led" : "a failover";
-    document_add(out, BLOCK_VERDICT,
-                 "\tNo line that the rules know shows %s%s. That does not mean that all was well.",
-                 system->leading == LEADS_TOGETHER ? "a node outside " : what, system->together_in);
-}
-
-static const struct incident *longest_failover(const struct analysis *analysis) {
-    LIST_EACH (const struct incident, incident, &analysis->incidents) {
-        if (incident->kind == INCIDENT_FAILOVER)
-            return incident;
+    const char *verb = system->leading == LEADS_TOGETHER ? "was in " : "led";
+    document_add(self->out, BLOCK_HEADING, "Who %s%s%s", verb, system->together_in,
+                 analysis->leads.count > 0 ? " (? it may have begun earlier, or ended later)" : "");
+    if (analysis->leads.count == 0) {
+        document_add(self->out, BLOCK_REMARK, "No lead can be taken from a node's own lines.");
+        return;
     }
 
-    return NULL;
+    if (picture != NULL)
+        chart_add(self->out, &self->words, picture);
+
+    size_t skipped = excess(analysis->leads.count, self->limits.leads);
+    add_left_out(self, skipped, "lead");
+    document_add(self->out, BLOCK_LOG, "node\t%s\tfrom\tuntil\tlines", system->term);
+    for (size_t i = skipped; i < analysis->leads.count; i++)
+        add_lead(self, &analysis->leads.data[i]);
+
+    skipped = excess(analysis->overlaps.count, self->limits.overlaps);
+    add_left_out(self, skipped, "overlap");
+    for (size_t i = skipped; i < analysis->overlaps.count; i++)
+        add_overlap(self, &analysis->overlaps.data[i]);
 }
 
-/* This and the next functions return how many statements they have left out. */
-static size_t add_incidents(struct document *out, const struct account *self) {
+/* ---- the timeline ---------------------------------------------------------------------------- */
+
+/* "3 such lines until 10:00:09" */
+static void add_repetitions(const struct account *self, uint64_t count,
+                            const struct log_entry *first, const struct log_entry *last,
+                            struct text *out) {
+    text_addf(out, "%llu such lines", (unsigned long long)count);
+    if (last->fact->has_time && last->at_us - first->at_us >= US_PER_S)
+        text_addf(out, " until %s", wording_time(&self->words, last).data);
+}
+
+static void add_timeline(const struct account *self) {
     const struct analysis *analysis = self->analysis;
-    const size_t count = at_most(analysis->incidents.count, self->limit[INCIDENTS]);
-    if (analysis->incidents.count == 0)
-        add_silence(out, analysis);
-    else if (count > 0)
-        statements_add_incident(out, &self->words, analysis->incidents.data, BLOCK_VERDICT);
-
-    if (self->picture != NULL)
-        chart_add(out, &self->words, self->picture);
-
-    /* The longest failover is told however many incidents are graver. */
-    const struct incident *failover = longest_failover(analysis);
-    for (size_t i = 1; i < count; i++) {
-        const struct incident *incident = &analysis->incidents.data[i];
-        const bool gives_way = i + 1 == count && failover != NULL && failover > incident;
-        statements_add_incident(out, &self->words, gives_way ? failover : incident,
-                                BLOCK_SUBHEADING);
+    const struct wording *words = &self->words;
+    document_add(self->out, BLOCK_HEADING, "Timeline");
+    if (analysis->changes.count == 0) {
+        document_add(self->out, BLOCK_REMARK, "No known line shows a role, a start or a stop.");
+        return;
     }
 
-    return analysis->incidents.count - count;
-}
-
-/* Has an earlier trouble the same advice? */
-static bool is_repeated(const struct analysis *analysis, const struct trouble *trouble) {
-    for (const struct trouble *other = analysis->troubles.data; other < trouble; other++) {
-        if (other->worst->fact->rule->cause == trouble->worst->fact->rule->cause)
-            return true;
-    }
-
-    return false;
-}
-
-/* One trouble of each kind comes first, and then those of other nodes. */
-static size_t add_troubles(struct document *out, const struct account *self) {
-    const struct analysis *analysis = self->analysis;
-    size_t advised = 0, brief = 0;
-    if (analysis->troubles.count > 0)
-        document_add(out, BLOCK_HEADING, "Trouble that the lines show");
-    else if (analysis->incidents.count > 0)
-        document_add(out, BLOCK_PARAGRAPH,
-                     "No other line that the rules know says why. The logs of all nodes and their "
-                     "system journals may.");
-
-    LIST_EACH (const struct trouble, trouble, &analysis->troubles) {
-        if (is_repeated(analysis, trouble))
-            continue;
-
-        if (advised < self->limit[ADVICE] && !trouble->worst->in_shutdown) {
-            statements_add_trouble(out, &self->words, trouble);
-            advised++;
-        } else if (brief < self->limit[BRIEF_TROUBLES]) {
-            statements_add_brief_trouble(out, &self->words, trouble);
-            brief++;
+    const size_t skipped = excess(analysis->changes.count, self->limits.changes);
+    add_left_out(self, skipped, "event");
+    document_add(self->out, BLOCK_LOG, "time\tline\twhat it says");
+    for (size_t i = skipped; i < analysis->changes.count; i++) {
+        const struct change *change = &analysis->changes.data[i];
+        struct text says = text_local(SENTENCE_BYTES);
+        text_add(&says, wording_entry(words, change->first).data);
+        if (change->count > 1) {
+            text_add(&says, " (");
+            add_repetitions(self, change->count, change->first, change->last, &says);
+            text_add(&says, ")");
         }
-    }
 
-    LIST_EACH (const struct trouble, trouble, &analysis->troubles) {
-        if (brief < self->limit[BRIEF_TROUBLES] && is_repeated(analysis, trouble)) {
-            statements_add_brief_trouble(out, &self->words, trouble);
-            brief++;
-        }
-    }
-
-    return analysis->troubles.count - advised - brief;
-}
-
-/* Of too many leads, those up to the gravest incident are shown. */
-static size_t add_leads(struct document *out, const struct account *self) {
-    const struct analysis *analysis = self->analysis;
-    const size_t count = at_most(analysis->leads.count, self->limit[LEADS]);
-    size_t end = analysis->leads.count;
-    while (end > count && analysis->incidents.count > 0 &&
-           analysis->leads.data[end - 1].first > analysis->incidents.data->last)
-        end--;
-
-    if (count > 0)
-        statements_add_leads(out, &self->words, analysis->leads.data + end - count, count);
-    return analysis->leads.count - count;
-}
-
-static bool is_explained(const struct analysis *analysis, const struct notable_line *line) {
-    LIST_EACH (const struct log_entry, entry, &analysis->entries) {
-        if (entry->log->path == line->path && entry->fact->line.number == line->line_no &&
-            !rule_only_declares(entry->fact->rule))
-            return true;
-    }
-
-    return false;
-}
-
-static size_t add_unexplained(struct document *out, const struct account *self) {
-    const struct facts *facts = self->analysis->facts;
-    size_t count = 0;
-    for (size_t i = 0; i < facts->notable_count; i++) {
-        const struct notable_line *line = &facts->notable[i];
-        if (is_explained(self->analysis, line) || count++ >= self->limit[UNEXPLAINED])
-            continue;
-
-        if (count == 1)
-            document_add(out, BLOCK_HEADING, "Lines that may matter, but that no rule explains");
-        document_add(out, BLOCK_QUOTE, "%s:%llu: %s", wording_path(&self->words, line->path),
-                     (unsigned long long)line->line_no, wording_quote(line->text).data);
-    }
-
-    return count - at_most(count, self->limit[UNEXPLAINED]);
-}
-
-static void count_left_out(struct text *out, size_t count, const char *noun) {
-    if (count > 0)
-        text_addf(out, "%s%zu %s%s", out->length > 0 ? ", " : "", count, noun, plural(count));
-}
-
-static void add_parts(struct document *out, const struct account *self) {
-    struct text more = text_local(256);
-    count_left_out(&more, add_incidents(out, self), "incident");
-    count_left_out(&more, add_troubles(out, self), "trouble");
-    count_left_out(&more, add_leads(out, self), "lead");
-    count_left_out(&more, add_unexplained(out, self), "unexplained line");
-    if (self->limit[TIMELINE] > 0)
-        statements_add_timeline(out, &self->words);
-
-    document_add(out, BLOCK_HEADING, "%s", remarks_source(&self->words).data);
-    const size_t remarks = remarks_add(out, &self->words, self->limit[REMARKS]);
-    count_left_out(&more, remarks - at_most(remarks, self->limit[REMARKS]), "remark");
-    if (more.length > 0)
-        document_add(out, BLOCK_ITEM, "-v adds %s and the timeline.", more.data);
-}
-
-/* Raises the limit of a part as far as the answer fits. */
-static void grow(struct document *out, struct account *self, struct growth growth) {
-    const size_t fitting = self->limit[growth.part];
-    for (self->limit[growth.part] = growth.count; self->limit[growth.part] > fitting;
-         self->limit[growth.part]--) {
-        struct document trial = { 0 };
-        add_parts(&trial, self);
-        out->lacks_memory |= trial.lacks_memory;
-
-        const int lines = terminal_count_lines(&trial);
-        document_free(&trial);
-        if (lines <= ANSWER_LINES_MAX)
-            return;
+        document_add(self->out, BLOCK_ROW, "%s\t%s\t%s", wording_time(words, change->first).data,
+                     wording_place(words, change->first).data, says.data);
     }
 }
+
+/* ---- problems -------------------------------------------------------------------------------- */
+
+static void add_problem(const struct account *self, const struct problem *problem) {
+    const struct wording *words = &self->words;
+    const struct log_entry *first = problem->first, *worst = problem->worst;
+    struct text text = text_local(SENTENCE_BYTES);
+    text_addf(&text, "%s %s%s (%s",
+              first->fact->has_time ? wording_time(words, first).data : "(no time)",
+              wording_entry(words, worst).data, worst->in_shutdown ? ", during its shutdown" : "",
+              wording_place(words, worst).data);
+    if (worst != first && worst->fact->has_time)
+        text_addf(&text, " at %s", wording_time(words, worst).data);
+    if (problem->count > 1) {
+        text_add(&text, "; ");
+        add_repetitions(self, problem->count, first, problem->last, &text);
+    }
+
+    document_add(self->out, BLOCK_ITEM, "%s)", text.data);
+}
+
+/* Adds the problems from one block of rules, one of their lines, and the advice. */
+static void add_kind(const struct account *self, const struct problem *problems, size_t count) {
+    const struct wording *words = &self->words;
+    const size_t left_out = excess(count, self->limits.problems_of_kind);
+    unsigned long long lines = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (i < count - left_out)
+            add_problem(self, &problems[i]);
+        else
+            lines += problems[i].count;
+    }
+
+    if (left_out > 0)
+        document_add(self->out, BLOCK_ITEM,
+                     "and %zu more of this kind in %llu line%s, which -v shows", left_out, lines,
+                     plural(lines));
+
+    const struct log_cause *cause = problem_cause(problems);
+    const struct log_phrase play = wording_play(words, cause);
+    document_add(self->out, BLOCK_QUOTE, "%s: %s", wording_place(words, problems->worst).data,
+                 wording_quote(problems->worst->fact->line.text).data);
+    document_add(self->out, BLOCK_REMARK, "General advice: %s%s", cause->advice,
+                 play.data[0] != '\0' ? " To reproduce it:" : "");
+    if (play.data[0] != '\0')
+        document_add(self->out, BLOCK_CODE, "%s", play.data);
+}
+
+static void add_problems(const struct account *self) {
+    const struct problem *all = self->analysis->problems.data;
+    const size_t count = self->analysis->problems.count;
+    document_add(self->out, BLOCK_HEADING, "Known problems");
+    if (count == 0)
+        document_add(self->out, BLOCK_REMARK, "None. That does not mean that all was well.");
+
+    for (size_t first = 0, end = 0; first < count; first = end) {
+        while (end < count && problem_cause(&all[end]) == problem_cause(&all[first]))
+            end++;
+        add_kind(self, all + first, end - first);
+    }
+}
+
+/* ---- the answer ------------------------------------------------------------------------------ */
 
 void account_add(struct document *out, const struct analysis *analysis, enum account_extent extent,
                  struct timeline *picture) {
-    struct account self = { .analysis = analysis, .words = wording_of(analysis) };
-    for (enum part part = 0; extent == ACCOUNT_ALL && part < PART_COUNT; part++)
-        self.limit[part] = SIZE_MAX;
-    for (size_t i = 0; extent == ACCOUNT_BRIEF && i < COUNT_OF(growths); i++)
-        grow(out, &self, growths[i]);
+    static const struct limits limits[] = {
+        [ACCOUNT_BRIEF] = { .leads = 10,
+                            .overlaps = 5,
+                            .changes = 20,
+                            .problems_of_kind = 4,
+                            .remarks = 6 },
+        [ACCOUNT_ALL] = { SIZE_MAX, SIZE_MAX, SIZE_MAX, SIZE_MAX, SIZE_MAX },
+    };
+    const struct account self = { out, analysis, wording_of(analysis), limits[extent] };
+    add_counts(&self);
+    remarks_add_warnings(out, &self.words);
+    add_leads(&self, picture);
+    add_timeline(&self);
+    add_problems(&self);
 
-    /* Of a few lines that show nothing amiss, it helps to know what each means. */
-    if (analysis->incidents.count + analysis->troubles.count == 0 && extent == ACCOUNT_BRIEF &&
-        analysis->facts->lines <= EXCERPT_LINES_MAX)
-        grow(out, &self, (struct growth){ TIMELINE, 1 });
-
-    self.picture = picture;
-    add_parts(out, &self);
+    document_add(out, BLOCK_HEADING, "%s", remarks_source(&self.words).data);
+    const size_t left_out =
+        excess(remarks_add(out, &self.words, self.limits.remarks), self.limits.remarks);
+    if (left_out > 0)
+        document_add(out, BLOCK_ITEM, "-v adds %zu remark%s.", left_out, plural(left_out));
 }
 
 const char *account_subject(const struct analysis *analysis) {

@@ -5,7 +5,7 @@
 
 #include "core/base/calendar.h"
 #include "core/base/text.h"
-#include "logs/report/statements.h"
+#include "logs/analyse/clocks.h"
 #include "logs/report/wording.h"
 #include "runtime/io/writer.h"
 
@@ -15,7 +15,13 @@ struct json_account {
     struct wording words;
 };
 
+/* TIME_NEVER is null. */
 static void put_time(struct writer *out, const char *key, int64_t at_us) {
+    if (at_us == TIME_NEVER) {
+        writer_literal(out, key, "null");
+        return;
+    }
+
     struct text text = text_local(40);
     calendar_add_date(&text, at_us, DATE_WITH_YEAR);
     text_add(&text, "T");
@@ -32,7 +38,7 @@ static void put_seconds(struct writer *out, const char *key, int64_t us) {
 }
 
 static void put_node(const struct json_account *self, const char *key, uint8_t node) {
-    writer_string(self->out, key, node != NOBODY ? self->analysis->nodes[node].name : NULL);
+    writer_string(self->out, key, self->analysis->nodes[node].name);
 }
 
 static void put_quote(struct writer *out, const char *key, const struct log *log,
@@ -48,11 +54,16 @@ static void put_line(struct writer *out, const char *key, const struct log_entry
     put_quote(out, key, entry->log, &entry->fact->line);
 }
 
+static int64_t time_of(const struct log_entry *entry) {
+    return entry->fact->has_time ? entry->at_us : TIME_NEVER;
+}
+
 static void put_period(struct writer *out, const struct log_entry *first,
                        const struct log_entry *last) {
-    const bool is_rounding = last->at_us + entry_grain_us(last) >= first->at_us;
-    put_time(out, "from", first->at_us);
-    put_time(out, "until", is_rounding ? time_max(first->at_us, last->at_us) : last->at_us);
+    const bool is_rounding =
+        first->fact->has_time && last->at_us + entry_grain_us(last) >= first->at_us;
+    put_time(out, "from", time_of(first));
+    put_time(out, "until", is_rounding ? time_max(time_of(first), time_of(last)) : time_of(last));
     put_line(out, "first_line", first);
     put_line(out, "last_line", last);
 }
@@ -62,20 +73,11 @@ static void put_statement(const struct json_account *self, const struct log_entr
     const struct log_phrase says = wording_entry(&self->words, entry);
     if (entry->fact->rule->cause != NULL)
         writer_put(self->out, "name", entry->fact->rule->cause->name);
-    writer_put(self->out, "node", analysis_writer(self->analysis, entry));
+    writer_put(self->out, "node", entry->writer);
+    writer_put(self->out, "peer", wording_peer(&self->words, entry));
     writer_string(self->out, "says", says.data);
-    put_time(self->out, "at", entry->at_us);
+    put_time(self->out, "at", time_of(entry));
     put_line(self->out, "line", entry);
-}
-
-static void put_optional(const struct json_account *self, const char *key,
-                         const struct log_entry *entry) {
-    if (entry == NULL)
-        return;
-
-    writer_begin(self->out, key, '{');
-    put_statement(self, entry);
-    writer_end(self->out);
 }
 
 static void begin_row(struct writer *out) {
@@ -91,69 +93,80 @@ static void put_leads(const struct json_account *self) {
         put_node(self, "node", lead->node);
         if (lead->term != FACT_NO_TERM)
             writer_put(out, "term", lead->term);
-        put_period(out, lead->first, lead_until(lead));
-        put_node(self, "first_by", lead->first->node);
-        put_node(self, "last_by", lead_until(lead)->node);
-        writer_bool(out, "hearsay", lead->own_first == NULL);
-        writer_bool(out, "ended", lead->end != NULL);
-        if (lead->sequel != NULL && entry_means(lead->sequel, MEANS(START)))
-            put_optional(self, "next_start", lead->sequel);
+        put_period(out, lead->first, lead->last);
+        writer_bool(out, "ended", lead->is_ended);
+        if (lead_is_open(lead))
+            put_time(out, "log_ends", self->analysis->nodes[lead->node].covered.to_us);
         writer_end(out);
     }
 
     writer_end(out);
 }
 
-static void put_incidents(const struct json_account *self, enum incident_kind kind) {
-    static const struct {
-        const char *list, *node, *other;
-    } keys[INCIDENT_KIND_COUNT] = {
-        [INCIDENT_OPEN] = { "open", "node", "old_leader" },
-        [INCIDENT_TWO_LEADERS] = { "two_leaders", "node", "other" },
-        [INCIDENT_FAILOVER] = { "failovers", "new_leader", "old_leader" },
-        [INCIDENT_ELECTION] = { "elections", "new_leader", "old_leader" },
-        [INCIDENT_NO_LEADER] = { "without_leader", "node", "old_leader" },
-    };
+static void put_overlaps(const struct json_account *self) {
     struct writer *out = self->out;
-    writer_begin(out, keys[kind].list, '[');
-    LIST_EACH (const struct incident, incident, &self->analysis->incidents) {
-        const struct interval *interval = &incident->interval;
-        if (incident->kind != kind)
-            continue;
-
+    writer_begin(out, "overlaps", '[');
+    LIST_EACH (const struct overlap, overlap, &self->analysis->overlaps) {
+        const struct interval *interval = &overlap->interval;
         begin_row(out);
-        put_node(self, keys[kind].node, incident->node);
-        put_node(self, keys[kind].other, incident->other);
-        put_period(out, incident->first, incident->last);
+        put_node(self, "node", overlap->later->node);
+        put_node(self, "other", overlap->earlier->node);
+        put_period(out, overlap->first, overlap->last);
         put_seconds(out, "length_s", interval->is_known ? interval->length_us : TIME_NEVER);
-        writer_put(out, "assumes_clocks_agree", interval->assumes_clocks);
-        put_optional(self, "other_claim", incident->claim);
-        put_optional(self, "cause", incident->cause);
-        put_optional(self, "came_before", incident->before);
-        put_optional(self, "meanwhile", incident->meanwhile);
+        writer_put(out, "assumes_clocks_agree", overlap->assumes_clocks);
         writer_end(out);
     }
 
     writer_end(out);
 }
 
-static void put_troubles(const struct json_account *self) {
+static void put_timeline(const struct json_account *self) {
     struct writer *out = self->out;
-    writer_begin(out, "troubles", '[');
-    LIST_EACH (const struct trouble, trouble, &self->analysis->troubles) {
-        const struct log_cause *cause = trouble->worst->fact->rule->cause;
-        const struct log_phrase play = wording_play(&self->words, cause);
-        const bool advises = !trouble->worst->in_shutdown;
+    writer_begin(out, "timeline", '[');
+    LIST_EACH (const struct change, change, &self->analysis->changes) {
         begin_row(out);
-        put_statement(self, trouble->worst);
-        writer_put(out, "times", trouble->count);
-        put_period(out, trouble->first, trouble->last);
-        writer_string(out, "advice", advises ? cause->advice : NULL);
-        writer_string(out, "play", advises && play.data[0] != '\0' ? play.data : NULL);
+        put_statement(self, change->first);
+        writer_put(out, "times", change->count);
+        put_time(out, "until", time_of(change->last));
+        put_line(out, "last_line", change->last);
         writer_end(out);
     }
 
     writer_end(out);
+}
+
+static void put_problems(const struct json_account *self) {
+    struct writer *out = self->out;
+    writer_begin(out, "problems", '[');
+    LIST_EACH (const struct problem, problem, &self->analysis->problems) {
+        const struct log_phrase play = wording_play(&self->words, problem_cause(problem));
+        begin_row(out);
+        put_statement(self, problem->worst);
+        writer_put(out, "times", problem->count);
+        put_period(out, problem->first, problem->last);
+        writer_string(out, "advice", problem_cause(problem)->advice);
+        writer_string(out, "play", play.data[0] != '\0' ? play.data : NULL);
+        writer_end(out);
+    }
+
+    writer_end(out);
+}
+
+static void put_unordered(const struct json_account *self) {
+    writer_begin(self->out, "unknown_order", '[');
+    for (uint8_t b = 0; b < self->analysis->node_count; b++) {
+        for (uint8_t a = 0; a < b; a++) {
+            if (!clocks_order_is_unknown(self->analysis, a, b))
+                continue;
+
+            writer_begin(self->out, NULL, '[');
+            put_node(self, NULL, a);
+            put_node(self, NULL, b);
+            writer_end(self->out);
+        }
+    }
+
+    writer_end(self->out);
 }
 
 static void put_clocks(const struct json_account *self) {
@@ -194,21 +207,6 @@ static void put_steps(struct writer *out, const struct facts *facts) {
     writer_end(out);
 }
 
-static void put_timeline(const struct json_account *self) {
-    writer_begin(self->out, "timeline", '[');
-    LIST_EACH (const struct log_entry, entry, &self->analysis->entries) {
-        if (!statements_in_timeline(&self->words, entry))
-            continue;
-
-        begin_row(self->out);
-        put_statement(self, entry);
-        writer_put(self->out, "times", entry->fact->times);
-        writer_end(self->out);
-    }
-
-    writer_end(self->out);
-}
-
 static void put_source(const struct json_account *self) {
     const struct analysis *analysis = self->analysis;
     struct writer *out = self->out;
@@ -221,8 +219,15 @@ static void put_source(const struct json_account *self) {
     writer_end(out);
 
     writer_begin(out, "nodes", '[');
-    for (uint8_t node = 0; node < analysis->node_count && analysis->nodes[node].has_log; node++)
+    for (uint8_t node = 0; node < analysis->node_count; node++)
         put_node(self, NULL, node);
+    writer_end(out);
+
+    writer_begin(out, "mixed_logs", '[');
+    for (uint8_t node = 0; node < analysis->node_count; node++) {
+        if (analysis->nodes[node].is_mixed)
+            put_node(self, NULL, node);
+    }
     writer_end(out);
 
     writer_put(out, "zone_known", self->words.log->zoned);
@@ -236,19 +241,17 @@ static void put_source(const struct json_account *self) {
     writer_put(out, "skipped_files", analysis->facts->skipped_count);
 }
 
-void account_json_write(FILE *file, const struct analysis *analysis, enum account_extent extent) {
+void account_json_write(FILE *file, const struct analysis *analysis) {
     struct writer out = { .out = file };
     const struct json_account self = { &out, analysis, wording_of(analysis) };
     writer_begin(&out, NULL, '{');
     put_source(&self);
     put_leads(&self);
-    for (enum incident_kind kind = 0; kind < INCIDENT_KIND_COUNT; kind++)
-        put_incidents(&self, kind);
-
-    put_troubles(&self);
+    put_overlaps(&self);
+    put_timeline(&self);
+    put_problems(&self);
+    put_unordered(&self);
     put_clocks(&self);
     put_steps(&out, analysis->facts);
-    if (extent == ACCOUNT_ALL)
-        put_timeline(&self);
     writer_end(&out);
 }

@@ -50,22 +50,6 @@ static void add_bar(struct chart *self, struct bar bar) {
         self->timeline->lacks_memory = true;
 }
 
-static void add_incident(struct chart *self, const struct incident *incident) {
-    struct bar bar = { TIMELINE_DOWNTIME, incident->first, incident->last, LANE_NO_LEADER,
-                       TERM_NONE };
-    if (incident->is_unannounced)
-        return;
-
-    if (!incident->interval.is_known)
-        bar.last = bar.first;
-    if (incident->kind == INCIDENT_TWO_LEADERS) {
-        bar.lane = TIMELINE_SPLIT_BRAIN;
-        bar.state = LANE_TWO_CLAIMS;
-    }
-
-    add_bar(self, bar);
-}
-
 static int by_beginning(const void *left, const void *right) {
     const struct bar *a = left, *b = right;
     return a->first->at_us != b->first->at_us ? compare(a->first->at_us, b->first->at_us)
@@ -104,16 +88,18 @@ static void set_axis(struct chart *self) {
 void chart_add(struct document *out, const struct wording *words, struct timeline *timeline) {
     const struct analysis *analysis = words->analysis;
     struct chart self = { .words = words, .timeline = timeline };
-    if (analysis->leads.count + analysis->incidents.count == 0)
+    if (analysis->leads.count == 0)
         return;
 
     set_axis(&self);
     LIST_EACH (const struct lead, lead, &analysis->leads)
-        add_bar(&self, (struct bar){ lane_of(&self, lead->node), lead->first, lead_until(lead),
-                                     lead->own_first != NULL ? LANE_LEADER : LANE_HEARSAY,
-                                     lead->term != FACT_NO_TERM ? lead->term : TERM_NONE });
-    LIST_EACH (const struct incident, incident, &analysis->incidents)
-        add_incident(&self, incident);
+        add_bar(&self,
+                (struct bar){ lane_of(&self, lead->node), lead->first, lead->last, LANE_LEADER,
+                              lead->term != FACT_NO_TERM ? lead->term : TERM_NONE });
+    LIST_EACH (const struct overlap, overlap, &analysis->overlaps)
+        add_bar(&self, (struct bar){ TIMELINE_SPLIT_BRAIN, overlap->first,
+                                     overlap->interval.is_known ? overlap->last : overlap->first,
+                                     LANE_TWO_CLAIMS, TERM_NONE });
 
     draw_bars(&self);
     free(self.bars.data);

@@ -4,6 +4,5 @@
 #include "logs/report/wording.h"
 #include "report/document.h"
 
-/* Draws the leads and the incidents into an empty timeline, and adds that.  It adds
- * nothing if there is neither a lead nor an incident. */
+/* Draws the leads and their overlaps into an empty timeline, and adds that, if there is a lead. */
 void chart_add(struct document *out, const struct wording *words, struct timeline *timeline);

@@ -23,7 +23,7 @@ static void print_row(const char *name, const char *value) {
  * the stamp lacks: zone, year or date. */
 static void print_time(const struct log_explanation *line) {
     if (!line->stamped) {
-        print_row("time", "none: it gets that of the line before it");
+        print_row("time", "none");
         return;
     }
 

@@ -6,6 +6,7 @@
 
 #include "core/base/calendar.h"
 #include "core/base/text.h"
+#include "logs/analyse/clocks.h"
 
 enum { NAMES_SHOWN = 5, GROUPS_SHOWN = 2 };
 
@@ -35,20 +36,23 @@ struct log_phrase remarks_source(const struct wording *words) {
     struct log_phrase source;
     struct text out = text_in(source.data, sizeof source.data);
 
-    uint8_t count = 0;
-    while (count < analysis->node_count && analysis->nodes[count].has_log)
-        count++;
-
+    const uint8_t count = analysis->node_count;
     text_addf(&out, "%s", analysis->title);
     if (analysis->group[0] != '\0')
         text_addf(&out, ", %s%s", analysis->system->has_shards ? "the shard of " : "",
                   analysis->group);
-    text_addf(&out, ": the log%s of ", plural(count));
+    if (count > 0)
+        text_addf(&out, ": the log%s of ", plural(count));
     if (count > NAMES_SHOWN)
         text_addf(&out, "%d nodes", count);
     for (uint8_t node = 0; count <= NAMES_SHOWN && node < count; node++) {
         text_add_separator(&out, node, count, " and ");
         text_add(&out, wording_node(words, node).data);
+    }
+
+    if (!log->has_time) {
+        text_add(&out, ", no timestamps");
+        return source;
     }
 
     text_add(&out, log->lacks_days ? ", no date" : ", ");
@@ -94,16 +98,77 @@ static void remark_on_clock(struct remarks *self, const struct log_clock *clock)
                node.data, sent.data, received.data);
 }
 
-static void remark_on_names(struct remarks *self) {
-    const struct analysis *analysis = self->analysis;
-    for (size_t i = 1; i < analysis->leads.count; i++) {
-        const uint8_t a = analysis->leads.data[i - 1].node, b = analysis->leads.data[i].node;
-        if (a != b && !analysis->nodes[a].differs[b]) {
-            remark(self, "%s and %s may be one node.", wording_node(self->words, a).data,
-                   wording_node(self->words, b).data);
-            return;
+/* The pairs of nodes for which something holds. */
+struct pairs {
+    int count;
+    struct log_phrase first, second; /* the names in one of them */
+};
+
+static struct pairs find_pairs(const struct wording *words,
+                               bool (*holds)(const struct analysis *, uint8_t, uint8_t)) {
+    struct pairs pairs = { 0 };
+    for (uint8_t b = 0; b < words->analysis->node_count; b++) {
+        for (uint8_t a = 0; a < b; a++) {
+            if (holds(words->analysis, a, b) && pairs.count++ == 0) {
+                pairs.first = wording_node(words, a);
+                pairs.second = wording_node(words, b);
+            }
         }
     }
+
+    return pairs;
+}
+
+static const char *more_pairs(const struct pairs *pairs) {
+    const int more = pairs->count - 1;
+    return more > 0 ? text_temp(" The same holds for %d more pair%s.", more, plural(more)) : "";
+}
+
+static bool share_name(const struct analysis *analysis, uint8_t a, uint8_t b) {
+    return analysis->nodes[a].shares_name[b];
+}
+
+static bool are_not_compared(const struct analysis *analysis, uint8_t a, uint8_t b) {
+    return !clocks_are_compared(analysis, a, b) && !clocks_order_is_unknown(analysis, a, b);
+}
+
+void remarks_add_warnings(struct document *out, const struct wording *words) {
+    const struct analysis *analysis = words->analysis;
+    struct text mixed = text_local(1024);
+    for (uint8_t node = 0; node < analysis->node_count; node++) {
+        if (analysis->nodes[node].is_mixed)
+            text_addf(&mixed, "%s%s", mixed.length > 0 ? ", " : "", wording_node(words, node).data);
+    }
+
+    if (mixed.length > 0)
+        document_add(
+            out, BLOCK_ITEM,
+            "Lines of several nodes are mixed in %s, with no prefix that names the writer. "
+            "No lead is taken from them. Give each node a file of its own.",
+            mixed.data);
+
+    const struct pairs pairs = find_pairs(words, clocks_order_is_unknown);
+    if (pairs.count > 0)
+        document_add(out, BLOCK_ITEM,
+                     "The logs of %s and %s do not overlap in time, and their clocks were not "
+                     "compared, so their order is unknown.%s Lines are listed by their timestamps.",
+                     pairs.first.data, pairs.second.data, more_pairs(&pairs));
+}
+
+static void remark_on_nodes(struct remarks *self) {
+    const struct analysis *analysis = self->analysis;
+    if (analysis->node_count == 1 && !analysis->nodes->is_mixed)
+        remark(self, "All lines are taken to be from one node.");
+
+    struct pairs pairs = find_pairs(self->words, share_name);
+    if (pairs.count > 0)
+        remark(self, "%s and %s state the same name, and may be one node.%s", pairs.first.data,
+               pairs.second.data, more_pairs(&pairs));
+
+    pairs = find_pairs(self->words, are_not_compared);
+    if (pairs.count > 0)
+        remark(self, "The clocks of %s and %s were not compared.%s", pairs.first.data,
+               pairs.second.data, more_pairs(&pairs));
 }
 
 static void remark_on_choices(struct remarks *self) {
@@ -130,7 +195,7 @@ size_t remarks_add(struct document *out, const struct wording *words, size_t lim
                wording_path(words, facts->broken_path), (unsigned long long)facts->broken_line_no,
                facts->broken_count > 1 ? "; so are other archives" : "");
 
-    remark_on_names(&self);
+    remark_on_nodes(&self);
     remark_on_choices(&self);
     for (uint8_t clock = 0; clock < analysis->clock_count; clock++)
         remark_on_clock(&self, &analysis->clocks[clock]);

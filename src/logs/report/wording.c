@@ -1,4 +1,4 @@
-/* The sentence for a line comes from its meaning, and that for a trouble from the rules. */
+/* The sentence for a line comes from its meaning, and that for a problem from the rules. */
 #include "logs/report/wording.h"
 
 #include <strings.h>
@@ -54,7 +54,10 @@ struct wording wording_of(const struct analysis *analysis) {
     };
 
     LIST_EACH (const struct log_entry, entry, &analysis->entries) {
-        if (entry->clock == analysis->common_clock)
+        if (!entry->fact->has_time)
+            continue;
+
+        if (entry->clock == analysis->common_clock || !self.log->has_time)
             self.log = entry->log;
         self.covered.from_us = time_min(self.covered.from_us, entry->at_us);
         self.covered.to_us = time_max(self.covered.to_us, entry->at_us);
@@ -69,20 +72,30 @@ int64_t wording_local_us(const struct wording *self, int64_t at_us) {
     return at_us + (self->log->zoned ? self->log->zone_s * US_PER_S : 0);
 }
 
-struct short_text wording_time(const struct wording *self, const struct log_entry *entry) {
+static struct short_text time_text(const struct wording *self, int64_t common_us, int digits) {
     struct short_text time;
     struct text out = text_in(time.data, sizeof time.data);
-    const int64_t at_us = wording_local_us(self, entry->at_us);
+    const int64_t at_us = wording_local_us(self, common_us);
     const int64_t until_us = calendar_time_of_day(wording_local_us(self, self->covered.from_us)) +
-                             self->covered.to_us - self->covered.from_us;
+                             time_max(self->covered.to_us, common_us) - self->covered.from_us;
     if (until_us >= US_PER_DAY && !self->log->lacks_days) {
         calendar_add_date(&out, at_us,
                           until_us >= 365 * US_PER_DAY ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
         text_add_char(&out, ' ');
     }
 
-    calendar_add_time(&out, at_us, entry_grain_us(entry) < US_PER_S / 2 ? 3 : 0);
+    calendar_add_time(&out, at_us, digits);
     return time;
+}
+
+struct short_text wording_time(const struct wording *self, const struct log_entry *entry) {
+    if (!entry->fact->has_time)
+        return short_format("?");
+    return time_text(self, entry->at_us, entry_grain_us(entry) < US_PER_S / 2 ? 3 : 0);
+}
+
+struct short_text wording_second(const struct wording *self, int64_t at_us) {
+    return time_text(self, at_us, 0);
 }
 
 enum { SECONDS_MAX = 100 }; /* a longer time is given in minutes */
@@ -144,24 +157,25 @@ static struct log_phrase short_name(const struct wording *self, const char *name
 }
 
 struct log_phrase wording_node(const struct wording *self, uint8_t node) {
-    return short_name(self, node != NOBODY ? self->analysis->nodes[node].name : "");
+    return short_name(self, self->analysis->nodes[node].name);
 }
 
-struct log_phrase wording_writer(const struct wording *self, const struct log_entry *entry) {
-    const char *name = analysis_writer(self->analysis, entry),
-               *kind = self->analysis->system->sentinel;
-    if (!entry->by_sentinel)
-        return short_name(self, name);
+/* "B", or "the Sentinel B". */
+static struct log_phrase writer_of(const struct wording *self, const struct log_entry *entry) {
+    const struct log_phrase name = short_name(self, entry->writer);
+    const char *kind = self->analysis->system->sentinel;
+    if (!entry_by_sentinel(entry))
+        return name;
 
     struct log_phrase phrase;
     struct text out = text_of(&phrase);
     text_addf(&out, "the %s", kind);
-    if (!text_equal(name, NAMELESS_NODE) && strcasecmp(name, kind) != 0)
-        text_addf(&out, " %s", short_name(self, name).data);
+    if (strcasecmp(entry->writer, kind) != 0)
+        text_addf(&out, " %s", name.data);
     return phrase;
 }
 
-static const char *other_name(const struct wording *self, const struct log_entry *entry) {
+const char *wording_peer(const struct wording *self, const struct log_entry *entry) {
     return entry->who != NOBODY ? self->analysis->nodes[entry->who].name : entry->fact->names.who;
 }
 
@@ -170,7 +184,7 @@ static const char *other_name(const struct wording *self, const struct log_entry
 /* What a line says of its writer, the most telling meaning first. */
 static const struct deed {
     uint32_t means;
-    const char *alone;    /* if it names no other node; NULL: it is not told then */
+    const char *alone;    /* if it names no other node */
     const char *naming;   /* before the name of that node; or NULL */
     const char *together; /* where nodes lead together, before the name of their group; or NULL */
 } deeds[] = {
@@ -186,18 +200,15 @@ static const struct deed {
     { MEANS(FOLLOWS), "followed a leader", "followed", NULL },
     { MEANS(NAMES), "had a leader", "said that the leader was", NULL },
     { MEANS(LOST), "lost its leader", "lost its leader", NULL },
-    { MEANS(SEEKS), NULL, "looked for its leader at", NULL },
     { MEANS(PRE_VOTE), "prepared an election", NULL, NULL },
     { MEANS(LEADERLESS), "had no leader", NULL, "was not in" },
     { MEANS(FOLLOWER), "was not the leader", NULL, "was not in" },
-    { MEANS(MISSED), NULL, "lost contact with", NULL },
-    { MEANS(HEARS), NULL, "heard from", NULL },
 };
 
 struct log_phrase wording_deed(const struct wording *self, const struct log_entry *entry) {
     const struct log_system *system = self->analysis->system;
-    const bool is_own_name = entry->who == entry->node && !entry->by_sentinel;
-    const char *other = is_own_name ? "" : other_name(self, entry);
+    const bool is_own_name = entry->who == entry->node && !entry_by_sentinel(entry);
+    const char *other = is_own_name ? "" : wording_peer(self, entry);
     struct log_phrase phrase;
     struct text out = text_of(&phrase);
 
@@ -205,7 +216,7 @@ struct log_phrase wording_deed(const struct wording *self, const struct log_entr
     const struct deed *deed = deeds;
     while (deed < deeds + COUNT_OF(deeds) && (means & deed->means) == 0)
         deed++;
-    if (deed == deeds + COUNT_OF(deeds) || (deed->alone == NULL && other[0] == '\0'))
+    if (deed == deeds + COUNT_OF(deeds))
         return phrase;
 
     if (system->leading == LEADS_TOGETHER && deed->together != NULL)
@@ -235,7 +246,8 @@ static void add_field(const struct fact *fact, const char *field, struct text *o
         text_addf(out, "%s", text_starts(field, "{as}") ? fact->names.as : fact->names.key);
 }
 
-struct log_phrase wording_trouble(const struct fact *fact, const char *writer, const char *who) {
+static struct log_phrase problem_text(const struct fact *fact, const char *writer,
+                                      const char *who) {
     struct log_phrase phrase;
     struct text out = text_of(&phrase);
 
@@ -244,7 +256,7 @@ struct log_phrase wording_trouble(const struct fact *fact, const char *writer, c
     for (const char *field; (field = strchr(rest, '{')) != NULL; rest = strchr(field, '}') + 1) {
         text_add_n(&out, rest, (size_t)(field - rest));
         if (text_starts(field, "{me}"))
-            text_addf(&out, "%s", writer[0] != '\0' ? writer : NAMELESS_NODE);
+            text_addf(&out, "%s", writer);
         else if (text_starts(field, "{who}"))
             text_addf(&out, "%s", who[0] != '\0' ? who : "another node");
         else
@@ -256,19 +268,18 @@ struct log_phrase wording_trouble(const struct fact *fact, const char *writer, c
 }
 
 struct log_phrase wording_entry(const struct wording *self, const struct log_entry *entry) {
-    const struct log_phrase writer = short_name(self, analysis_writer(self->analysis, entry));
-    const char *other = other_name(self, entry);
+    const struct log_phrase writer = short_name(self, entry->writer);
+    const char *other = wording_peer(self, entry);
 
     /* The rules put their own noun before a number. */
     if (entry->fact->rule->cause != NULL)
-        return wording_trouble(entry->fact, writer.data,
-                               *skip_digits(other) == '\0' ? other : short_name(self, other).data);
+        return problem_text(entry->fact, writer.data,
+                            *skip_digits(other) == '\0' ? other : short_name(self, other).data);
 
     const struct log_phrase deed = wording_deed(self, entry);
     struct log_phrase phrase;
     struct text out = text_of(&phrase);
-    if (deed.data[0] != '\0')
-        text_addf(&out, "%s %s", wording_writer(self, entry).data, deed.data);
+    text_addf(&out, "%s %s", writer_of(self, entry).data, deed.data);
     return phrase;
 }
 

@@ -5,13 +5,12 @@ Each line of `expect` is a statement about the answer for the case's *.log and *
 
     system = patroni                                     a field has this value
     leaders: node = pg1, until ~ T19:50:0[6-9]           some entry of a list has all of these
-    failovers: cause.name = lag, length_s > 60           a dot leads into an object
-    troubles.0.name = lag                                or into a list
+    problems: line.file = a.log, times > 60              a dot leads into an object
+    problems.0.name = lag                                or into a list
     no leaders: ended = false                            `no` denies a statement
-    no two_leaders:                                      the list is empty
+    no overlaps:                                         the list is empty
 
-The fields are those of the JSON with -v, and two more: `incidents` joins the lists of all kinds
-of incidents, and `text` is the brief answer as one line.
+The fields are those of the JSON, and one more: `text` is the brief answer as one line.
 
 `~` searches for a regular expression, and `<` and `>` compare numbers.  A line that begins with #
 is a comment.  Prints each statement that does not hold, and then exits with 1.
@@ -23,7 +22,6 @@ import sys
 from pathlib import Path
 
 CASES = Path(__file__).resolve().parents[2] / "data/logs/cases"
-INCIDENTS = ("open", "two_leaders", "failovers", "elections", "without_leader")
 
 
 def satisfies(value, condition):
@@ -62,8 +60,7 @@ def explain(case, *options):
 
 
 def failures(case):
-    answer = json.loads(explain(case, "-v", "--format", "json"))
-    answer["incidents"] = [incident for kind in INCIDENTS for incident in answer[kind]]
+    answer = json.loads(explain(case, "--format", "json"))
     answer["text"] = re.sub(r"\s*\n\s*(> )?", " ", explain(case))
     statements = (case / "expect").read_text().splitlines()
     return [one for one in statements if one and one[0] != "#" and not holds(answer, one)]

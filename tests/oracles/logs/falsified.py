@@ -18,20 +18,19 @@ def ending_with(told, other):
 def lies_about_lines(said):
     """(name, list, the fields that are changed in its first row)"""
     lead, later = said["leaders"][0], said["leaders"][-1]
-    line, trouble = lead["first_line"], said["troubles"][0]
+    line, problem, overlap = lead["first_line"], said["problems"][0], said["overlaps"][0]
     start = next(one for one in said["timeline"] if "start" in one["says"])
-    request = next(one for one in said["timeline"] if one.get("name") == "switchover")
+    rival = next(one["node"] for one in said["leaders"] if one["node"] != lead["node"])
     yield "a line beyond the end", "leaders", {"first_line": {**line, "line": 99999}}
     yield "another text", "leaders", {"first_line": {**line, "text": start["line"]["text"]}}
     yield "another time", "leaders", {"from": later["from"]}
     yield "a lead from a start", "leaders", {"from": start["at"], "first_line": start["line"]}
-    yield "another length", "failovers", {"length_s": said["failovers"][0]["length_s"] + 0.01}
-    yield "another successor", "failovers", {"new_leader": said["failovers"][0]["old_leader"]}
-    yield "a cause elsewhere", "failovers", {"cause": request}
-    yield "a trouble that came later", "failovers", {"came_before": request}
-    yield "another trouble", "troubles", {"name": "full-disk"}
-    yield "a higher count", "troubles", {"times": trouble["times"] + 1}
-    yield "a lower count", "troubles", {"times": trouble["times"] - 1}
+    yield "a lead by hearsay", "leaders", {"node": rival}
+    yield "another length", "overlaps", {"length_s": overlap["length_s"] + 0.01}
+    yield "an overlap with nobody", "overlaps", {"other": "Z"}
+    yield "another problem", "problems", {"name": "full-disk"}
+    yield "a higher count", "problems", {"times": problem["times"] + 1000}
+    yield "a lower count", "problems", {"times": problem["times"] - 1}
     yield "another order", "timeline", said["timeline"][-1]
 
 
@@ -42,21 +41,18 @@ def answers(said, text):
         lie[key][0].update(fields)
         yield name, lie, text
     yield "a new list", {**said, "deaths": []}, text
-    yield "a long text", said, text + "\n" * 40
     yield "a text without its beginning", said, text.split("\n\n", 1)[1]
     yield "a text with a wrong line", said, text.rstrip() + " A.log.gz:99999"
 
 
 def lies_about_the_run(said):
-    (first, *others), failover = said["leaders"], said["failovers"][0]
+    first, *others = said["leaders"]
     rival = next(one["node"] for one in others if one["node"] != first["node"])
     yield "nothing", {}
     yield "another leader", {"leaders": [{**first, "node": rival}, *others]}
     yield "a longer lead", {"leaders": [ending_with(first, others[-1]), *others]}
     yield "no last leader", {"leaders": said["leaders"][:-1]}
-    yield "another successor", {"failovers": [{**failover, "new_leader": failover["old_leader"]}]}
-    yield "two leaders", {"two_leaders": [{**first, "other": rival}]}
-    yield "no recovery", {"open": [first]}
+    yield "two leaders", {"overlaps": [{**first, "other": rival}]}
 
 
 def main():

@@ -8,14 +8,11 @@ import itertools
 import re
 from pathlib import Path
 
-from periods import Periods, between, union
+from periods import Periods, between
 from recorded import seconds
 
 SLACK_S = 1.5  # roles are only polled, answers come late, and some stamps have whole seconds
-LONG_S = 5  # whole logs must show two leaders that last so long, and the end of an incident
-# How long the others may go on naming a leader that is gone: the system's timeout, rounded up.
-STALE_S = {"patroni": 30, "kubernetes": 15, "mongodb": 10, "zookeeper": 10, "consul": 10,
-           "nomad": 10, "vault": 10, "nats": 10, "rabbitmq": 10, "mysql": 10, "repmgr": 10}
+LONG_S = 5  # whole logs must show two leaders that last so long
 # Answers that leave open whether a node holds the office.
 UNCLEAR_ROLES = ("unknown", "starting", "refusing", "stuck", "syncing")
 DAY_S = 86400
@@ -47,18 +44,6 @@ class Truth:
         asleep = Periods((begin, end) for begin, end in paused
                          if awake & between(begin - SLACK_S, begin))
         self.may_claim[node] = awake | asleep
-
-    def failovers(self):
-        """(time, node) where a node takes over from one that leads no longer."""
-        changes, ends = [], [end for _, end, _ in self.reigns]
-        for begin, _, new in [] if self.run.has_many_leaders else self.reigns:
-            end, old = max(((last, node) for node, led in self.led.items()
-                            for first, last in led if first < begin), default=(begin, new))
-            wakes = self.run.when(new, "machine", "pause") & between(begin - SLACK_S, begin)
-            # After a reign that was short, the truth may have missed another.
-            if old != new and end < begin and not wakes and end in ends:
-                changes.append((begin, new))
-        return changes
 
     def overlaps(self):
         """(period, nodes) where two nodes lead at once."""
@@ -97,46 +82,26 @@ class Verdict:
 
     # ---- what is false
 
-    def may_claim(self, name, period, is_hearsay=False):
-        stale_s = STALE_S.get(self.run.system, LONG_S) if is_hearsay else 0
+    def may_claim(self, name, period):
         period &= self.truth.watched.widened(-SLACK_S)
-        return any(not period.widened(0.001) - Periods((begin - SLACK_S, end + SLACK_S + stale_s)
-                                                       for begin, end in self.truth.may_claim[node])
+        return any(not period.widened(0.001) - self.truth.may_claim[node].widened(SLACK_S)
                    for node in self.nodes(name))
 
-    def is_hearsay(self, name, line):
-        return Path(line["file"]).name.split(".log")[0] != name
-
     def holds_lead(self, told):
-        node = told["node"]
-        return self.may_claim(node, self.period(told), self.is_hearsay(node, told["last_line"]))
+        return self.may_claim(told["node"], self.period(told))
 
-    def holds_failover(self, told):
-        """The old one has led, the new one leads, and if there is a length nobody led within it."""
-        begin, end = self.times(told)
-        old, new = told["old_leader"], told["new_leader"]
-        has_led = union(self.truth.may_claim[node] for node in self.nodes(old))
-        passed_over = any(begin < first and last < end - SLACK_S
-                          for first, last, node in self.truth.reigns if node in self.said["nodes"])
-        return (len({*self.nodes(old), *self.nodes(new)}) > 1
-                and (begin < self.run.ready or has_led & between(self.run.zero, begin + SLACK_S))
-                and self.may_claim(new, between(end, end), self.is_hearsay(new, told["last_line"]))
-                and not (passed_over and told["length_s"]))
-
-    def holds_two_leaders(self, told):
-        is_hearsay = self.is_hearsay(told["node"], told["last_line"])
+    def holds_overlap(self, told):
         return (len({*self.nodes(told["node"]), *self.nodes(told["other"])}) > 1
-                and self.may_claim(told["node"], self.period(told), is_hearsay)
+                and self.may_claim(told["node"], self.period(told))
                 and self.may_claim(told["other"], self.period(told)))
 
     def false_statements(self):
-        checks = {"leaders": self.holds_lead, "failovers": self.holds_failover,
-                  "two_leaders": self.holds_two_leaders}
+        checks = {"leaders": self.holds_lead, "overlaps": self.holds_overlap}
         return [self.describe(key, told) for key, holds in checks.items()
                 for told in self.said[key] if not holds(told)]
 
     def describe(self, key, told):
-        names = [told[one] for one in ("old_leader", "new_leader", "node", "other") if told.get(one)]
+        names = [told[one] for one in ("node", "other") if told.get(one)]
         begin, end = (time - self.run.zero for time in self.times(told))
         lines = [f"{Path(line['file']).name}:{line['line']}"
                  for line in (told["first_line"], told["last_line"])]
@@ -153,33 +118,17 @@ class Verdict:
                    and not (told["ended"] and self.times(told)[1] < begin + SLACK_S / 3)
                    for told in self.said["leaders"])
 
-    def shows_failover(self, time, node):
-        """If the old leader was paused and then goes on, the lines show two leaders instead."""
-        begins = [(told["new_leader"], self.times(told)[1]) for told in self.said["failovers"]]
-        begins += [(told["node"], self.times(told)[0]) for told in self.said["two_leaders"]]
-        return any(new == node and abs(begin - time) < LONG_S for new, begin in begins)
-
     def shows_overlap(self, period, nodes):
         return any({told["node"], told["other"]} == nodes
                    and self.period(told).widened(SLACK_S) & period
-                   for told in self.said["two_leaders"])
-
-    def is_over(self, told):
-        nodes = [told["node"]] if self.run.has_many_leaders else self.run.nodes
-        return any(node in nodes and end > self.run.end - SLACK_S
-                   and end > max(begin, self.times(told)[0]) + LONG_S
-                   for begin, end, node in self.truth.reigns)
+                   for told in self.said["overlaps"])
 
     def omissions(self):
         truth, zero = self.truth, self.run.zero
         return {
             "leaders": [f"{node} from {begin - zero:.1f}" for begin, end, node in truth.reigns
                         if not self.shows_reign(begin, end, node)],
-            "failovers": [f"to {node} at {time - zero:.1f}" for time, node in truth.failovers()
-                          if not self.shows_failover(time, node)],
-            "two_leaders": [f"{' and '.join(sorted(nodes))} from {period.pairs[0][0] - zero:.1f}"
-                            for period, nodes in truth.overlaps()
-                            if not self.shows_overlap(period, nodes)],
-            "recoveries": [self.describe("open", told) for told in self.said["open"]
-                           if self.is_over(told)],
+            "overlaps": [f"{' and '.join(sorted(nodes))} from {period.pairs[0][0] - zero:.1f}"
+                         for period, nodes in truth.overlaps()
+                         if not self.shows_overlap(period, nodes)],
         }

@@ -42,7 +42,3 @@ class Periods:
 
 def between(begin, end):
     return Periods([(begin, end)])
-
-
-def union(many):
-    return Periods(pair for periods in many for pair in periods)

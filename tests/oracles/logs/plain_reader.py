@@ -75,13 +75,12 @@ def local_zone_s(path):
 
 @lru_cache(None)
 def stamps_at(path, number, year):
-    """A line without a stamp has that of the line before it, or else of the first that has one.
-    What follows the dots of a progress message is not the stamp of that line."""
+    """The stamps of a line, or else of the line above it, if that has nothing but a stamp."""
     lines = lines_of(path)
-    for index in (*range(number - 1, -1, -1), *range(number, len(lines))):
-        if stamps := stamps_in(lines[index].split("....")[0], year, local_zone_s(path)):
-            return stamps
-    return []
+    stamps = stamps_in(lines[number - 1], year, local_zone_s(path))
+    if not stamps and number > 1 and re.fullmatch(r"=\w+ REPORT=+ \S+ =+|[^A-Za-z]*", lines[number - 2]):
+        return stamps_in(lines[number - 2], year, local_zone_s(path))
+    return stamps
 
 
 def fields_of(record):
@@ -118,7 +117,7 @@ TOKEN = re.compile(r"(\.\.\.|\$$|\{(?:%s|[^{}]*\|[^{}]*)\}|\|)" % "|".join(FIELD
 
 
 def translate(token, earlier):
-    if token in ("{me}", "{who}"):  # where a name stands twice, it is the same
+    if token in ("{me}", "{who}", "{key}"):  # where a name stands twice, it is the same
         return f"(?P={token[1:-1]})" if token in earlier else f"(?P<{token[1:-1]}>{NAME})"
     if token in ("...", "|"):  # a bar stands for the stamp
         return ".*?"
@@ -131,7 +130,7 @@ def make_rule(pattern, means, block=None, says=None, has_least=False):
     parts = TOKEN.split(pattern)
     regex = "".join(translate(part, parts[:i]) if i % 2 else re.escape(part)
                     for i, part in enumerate(parts))
-    return Rule(re.compile(regex.removeprefix(".+?")), max(parts[::2], key=len),
+    return Rule((r"(?<![\w])" if parts[:2] in (["", "{me}"], ["", "{who}"]) else "") + regex.removeprefix(".+?"), max(parts[::2], key=len),
                 frozenset(means), block, says, has_least)
 
 
@@ -140,7 +139,7 @@ def rules_in(system):
     """The rule of a block means the kind of that block, such as "cause"."""
     rules = []
     for line in lines_of(SYSTEMS / f"{system}.logs"):
-        if found := re.fullmatch(r"(cause|request|obstacle|symptom|step) (\S+)", line):
+        if found := re.fullmatch(r"(cause|request|obstacle|symptom) (\S+)", line):
             kind, block = found.groups()
         elif found := re.fullmatch(r" +says +(.*)", line):
             says, has_least = found[1], False
@@ -162,15 +161,24 @@ def rules_for(system):
                                if rule.block]
 
 
+compiled = lru_cache(None)(re.compile)
+
+
 def can_say(rule, sentence):
     return re.search(".*".join(map(re.escape, re.split(r"\{\w+\}", rule.says))), sentence)
 
 
 def matches(rule, line):
-    return any(rule.literal in text and rule.regex.search(text) for text in readings_of(line))
+    return any(rule.literal in text and compiled(rule.regex).search(text) for text in readings_of(line))
+
+
+@lru_cache(None)
+def texts_of(path):
+    return ["\n".join(readings_of(line)) for line in lines_of(path)]
 
 
 @lru_cache(None)
 def search(rule, path):
     """The numbers of the lines that match."""
-    return [number for number, line in enumerate(lines_of(path), 1) if matches(rule, line)]
+    return [number for number, text in enumerate(texts_of(path), 1)
+            if rule.literal in text and matches(rule, lines_of(path)[number - 1])]

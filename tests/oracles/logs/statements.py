@@ -13,26 +13,15 @@ sys.dont_write_bytecode = True
 from plain_reader import DAY_S, can_say, lines_of, matches, readings_of, rules_for, search, stamps_at
 from recorded import seconds
 
-ANSWER_LINES_MAX = 40
 ROUNDING_S = 0.0021  # times are printed in milliseconds
-DISORDER_S = 3  # threads write their lines this much out of order
-NEARBY_S = 60
 
 CLAIMS = {"leader", "leads"}
 HAS_LED = {"steps-down", "resigns"}
 NAMES = {"follows", "names", "rival"}
 ENDS = HAS_LED | {"follower", "stop", "crashed", "lost"}
-MISSES = ENDS | {"leaderless", "pre-vote", "candidate", "missed"}
-SHOWS = CLAIMS | NAMES | HAS_LED | {"lost"}
-UNSEATS = {"cause", "request"}
-
-# What the first and the last line of each kind of incident may mean.
-INCIDENTS = {"open": (MISSES, MISSES),
-             "two_leaders": (CLAIMS | HAS_LED, SHOWS | ENDS),
-             "failovers": (MISSES, CLAIMS | NAMES),
-             "elections": (MISSES, CLAIMS | NAMES),
-             "without_leader": (MISSES, MISSES | CLAIMS | NAMES)}
-LISTS_OF_NAMES = ("nodes", "other_groups")
+CHANGES = CLAIMS | NAMES | ENDS | {"leaderless", "pre-vote", "candidate", "start"}
+PROBLEMS = {"cause", "request", "obstacle", "symptom"}
+LISTS_OF_NAMES = ("nodes", "other_groups", "mixed_logs", "unknown_order")
 
 
 class Unfounded(Exception):
@@ -72,6 +61,11 @@ class Answer:
                 "the quote is not from its line")
 
     def check_time(self, line, stamp, writer=None):
+        if stamp is None:
+            # Behind other words, a time may be a part of the message.
+            require(not re.match(r"\W?\d{4}-\d\d-\d\d[ T]\d", source(line)), "the time is left out")
+            return
+
         offsets_s = [one["ahead_s"] for one in self.said["clocks"] if writer in (None, one["node"])]
         if not offsets_s or writer is None or self.said["backward_stamps"]:
             offsets_s.append(0)
@@ -91,11 +85,11 @@ class Answer:
         return [rule for rule in self.rules if rule.block == told.get("name")
                 and (not rule.block or can_say(rule, told["says"]))]
 
-    def check_event(self, told, kinds=None):
+    def check_event(self, told, kinds):
         self.check_quote(told["line"])
         self.check_time(told["line"], told["at"], told["node"])
         require(any(matches(rule, source(told["line"])) for rule in self.rules_behind(told)
-                    if kinds is None or rule.means & kinds), "no rule says that of the line")
+                    if rule.means & kinds), "no rule says that of the line")
 
     # ---- two lines
 
@@ -103,81 +97,45 @@ class Answer:
         first, last = told["first_line"], told["last_line"]
         self.check_quote(first)
         self.check_quote(last)
-        self.check_time(first, told["from"], told.get("first_by"))
+        writer = None if "other" in told else told["node"]
+        self.check_time(first, told["from"], writer)
 
         # A stamp of whole seconds may seem to lie before the first line.  It is then rounded up.
-        is_coarse = any(stamp % 1 == 0 and 0 < seconds(told["from"]) - stamp < 1
-                        for stamp in stamps_at(*place(last), told["from"][:4]))
+        is_coarse = told["from"] and any(stamp % 1 == 0 and 0 < seconds(told["from"]) - stamp < 1
+                                         for stamp in stamps_at(*place(last), told["from"][:4]))
         if not (is_coarse and told["until"] == told["from"]):
-            self.check_time(last, told["until"], told.get("last_by"))
+            self.check_time(last, told["until"], writer)
 
     def check_length(self, told):
         length_s = max(seconds(told["until"]) - seconds(told["from"]), 0)
         require(abs(told["length_s"] - length_s) < ROUNDING_S, "the length is not that of its lines")
 
-        (file, first), (other, last) = place(told["first_line"]), place(told["last_line"])
-        if file == other and len(self.logs) >= len(self.said["nodes"]):
-            # A line without letters is only the stamp of a viewer, which may be in any zone.
-            step = 1 if first < last else -1
-            stamps = [stamps_at(file, number, told["from"][:4])
-                      for number in range(first, last + step, step)
-                      if re.search("[A-Za-z]", lines_of(file)[number - 1])]
-            require(all(max(b) > min(a) - DISORDER_S for a, b in zip(stamps, stamps[1:])),
-                    "the length lies across stamps that run backwards")
-
     # ---- statements
 
     def check_lead(self, told):
+        """A line that names its own writer as the leader is a claim, too."""
+        claims = CLAIMS | HAS_LED | {"follows"}
         self.check_period(told)
-        self.check_meaning(told["first_line"], SHOWS)
-        self.check_meaning(told["last_line"], ENDS if told["ended"] else SHOWS)
-        require(not told["ended"] or told["last_by"] == told["node"], "another's line ends the lead")
-        if told["first_by"] != told["node"]:
-            self.check_meaning(told["first_line"], NAMES | {"lost"})
-        if "next_start" in told:
-            self.check_event(told["next_start"], {"start"})
+        self.check_meaning(told["first_line"], claims)
+        self.check_meaning(told["last_line"], ENDS if told["ended"] else claims)
+        require(any((one["node"], one["line"]["file"]) == (told["node"], told["first_line"]["file"])
+                    for one in self.said["timeline"]), "the line is another node's")
 
-    def check_incident(self, told, kind):
-        first, last = INCIDENTS[kind]
-        is_unannounced = kind == "failovers" and told["length_s"] is None
+    def check_overlap(self, told):
         self.check_period(told)
-        self.check_meaning(told["first_line"], first | SHOWS if is_unannounced else first)
-        self.check_meaning(told["last_line"], last)
         if told["length_s"] is not None:
             self.check_length(told)
-        if "new_leader" in told:
-            require(any((lead["node"], lead["first_line"]) == (told["new_leader"], told["last_line"])
-                        for lead in self.said["leaders"]), "no lead of the new leader begins there")
+        for node in (told["node"], told["other"]):
+            require(any(lead["node"] == node and lead["from"] <= told["from"] and told["until"] <= lead["until"]
+                        for lead in self.said["leaders"]), "no lead of that node covers it")
 
-        for key, kinds in (("other_claim", SHOWS | ENDS), ("cause", UNSEATS),
-                           ("came_before", UNSEATS), ("meanwhile", UNSEATS | {"obstacle"})):
-            if key in told:
-                self.check_event(told[key], kinds)
+    def check_change(self, told):
+        self.check_event(told, CHANGES)
+        self.check_quote(told["last_line"])
+        self.check_time(told["last_line"], told["until"], told["node"])
 
-        if "cause" in told:
-            ends = [place(lead["last_line"]) for lead in self.said["leaders"] if lead["ended"]]
-            require(place(told["cause"]["line"]) == place(told["first_line"]) in ends,
-                    "the cause is not the line that ends the lead")
-        if "came_before" in told:
-            self.check_before(told["came_before"], told, is_unannounced)
-        if "meanwhile" in told:
-            at = seconds(told["meanwhile"]["at"])
-            require(at >= seconds(told["from"]) - DISORDER_S
-                    and (kind == "open" or at <= seconds(told["until"]) + DISORDER_S),
-                    "it did not come meanwhile")
-
-    def check_before(self, trouble, told, is_unannounced):
-        """Within a file, the order of lines counts as well as that of stamps."""
-        file, number = place(trouble["line"])
-        for time, line in [("from", "first_line")] + [("until", "last_line")] * is_unannounced:
-            earlier_s = seconds(told[time]) - seconds(trouble["at"])
-            is_above = file == told[line]["file"] and number < told[line]["line"]
-            if abs(earlier_s) <= NEARBY_S and (earlier_s > -1 or is_above):
-                return
-        raise Unfounded("it did not come shortly before")
-
-    def check_trouble(self, told):
-        self.check_event(told, UNSEATS | {"obstacle", "symptom"})
+    def check_problem(self, told):
+        self.check_event(told, PROBLEMS)
         self.check_period(told)
         rules = self.rules_behind(told)
         says = next(rule.says for rule in rules if matches(rule, source(told["line"])))
@@ -186,17 +144,25 @@ class Answer:
         found = {(log, number) for log in self.logs for rule in rules for number in search(rule, log)}
         require(named <= found, "no rule says that of the line")
 
-        # A line that other blocks match, too, or in a file of several writers, may count elsewhere.
+        # The sentence is counted for each peer.  A line that other blocks match, too, or in a file of
+        # several writers, may count elsewhere.
+        alike = [one for one in self.said["problems"] if (one["name"], one["node"]) == (told["name"], told["node"])
+                 and any(can_say(rule, one["says"]) and matches(rule, source(one["line"])) for rule in rules)]
         file = told["line"]["file"]
         rivals = [rule for rule in self.rules if rule.block and rule.says != says]
-        sure = {(log, number) for log, number in found if log == file
-                and not any(rule.has_least for rule in rules)
-                and Path(log).name.split(".")[0] == told["node"]
-                and not any(matches(rule, lines_of(log)[number - 1]) for rule in rivals)}
-        writes = {one["line"]["file"] for one in self.said["timeline"] if one["node"] == told["node"]}
-        possible = {(log, number) for log, number in found if log in {file, *writes}} | named
-        require(len(named | sure) <= told["times"] <= len(possible),
-                "the count is not that of the lines")
+        if told is alike[0]:
+            sure = {(log, number) for log, number in found if log == file
+                    and not any(rule.has_least for rule in rules)
+                    and Path(log).name.split(".")[0] == told["node"]
+                    and not any(matches(rule, lines_of(log)[number - 1]) for rule in rivals)}
+            require(len(sure) <= sum(one["times"] for one in alike), "the count is not that of the lines")
+
+        writes = {one["line"]["file"] for one in self.said["timeline"] + alike if one["node"] == told["node"]}
+        possible = {(log, number) for log, number in found if log in writes} | named
+        if "{who}" in says and told["peer"] not in self.said["nodes"]:
+            possible = {(log, number) for log, number in possible
+                        if all(word in lines_of(log)[number - 1] for word in words(told["peer"]))}
+        require(len(named) <= told["times"] <= len(possible), "the count is not that of the lines")
 
     def check_clock(self, told):
         for key, sign in (("first_line", ">"), ("last_line", "<")):
@@ -221,13 +187,6 @@ class Answer:
         for some in numbers.values():
             require(sorted(some) in (some, some[::-1]), "the lines of a log are out of order")
 
-    def gravest(self):
-        said = self.said
-        rank = (said["open"] or said["two_leaders"]
-                or said["failovers"] + said["elections"] + said["without_leader"])
-        return [one for one in rank
-                if (one["length_s"] or 0) == max(other["length_s"] or 0 for other in rank)]
-
     def places_in(self, text):
         files = {Path(log).name: log for log in self.logs}
         found = re.findall(r"([\w.@-]+\.log(?:\.\w+)*):(\d+)(?:\s+to\s+(\d+)\b(?![.:]\w))?", text)
@@ -235,23 +194,21 @@ class Answer:
                 for number in numbers if number}
 
     def check_text(self):
-        require(len(self.text.splitlines()) <= ANSWER_LINES_MAX, "the answer is too long")
         for file, number in self.places_in(self.text):
             require(file and 1 <= number <= len(lines_of(file)), "there is no such line")
 
-        opening, gravest = self.places_in(self.text.split("\n\n")[0]), self.gravest()
-        require(not gravest or any({place(one["first_line"]), place(one["last_line"])} <= opening
-                                   for one in gravest), "the gravest incident is not the first")
+        counts = re.match(r"(\d+) leads?(?: with (\d+) overlaps?)?, (\d+) events?, (\d+) known", self.text)
+        require(counts and [int(count or 0) for count in counts.groups()]
+                == [len(self.said[key]) for key in ("leaders", "overlaps", "timeline", "problems")],
+                "the first line does not count the lists")
 
     def checks(self):
         """(what is checked, function, its arguments)"""
-        of_list = {"leaders": self.check_lead, "troubles": self.check_trouble,
-                   "clocks": self.check_clock, "backward_stamps": self.check_step,
-                   "timeline": self.check_event}
+        of_list = {"leaders": self.check_lead, "overlaps": self.check_overlap,
+                   "timeline": self.check_change, "problems": self.check_problem,
+                   "clocks": self.check_clock, "backward_stamps": self.check_step}
         for key, rows in self.said.items():
-            if key in INCIDENTS:
-                yield from ((f"{key}[{i}]", self.check_incident, one, key) for i, one in enumerate(rows))
-            elif key in of_list:
+            if key in of_list:
                 yield from ((f"{key}[{i}]", of_list[key], one) for i, one in enumerate(rows))
             elif isinstance(rows, list):
                 yield key, require, key in LISTS_OF_NAMES, "this test does not know the list"
@@ -271,7 +228,7 @@ def explain(folder):
     logs = sorted(str(file) for file in Path(folder).glob("*.log*"))
     said, text = (subprocess.run(["ringleader", "explain", *options, *logs], encoding="utf-8",
                                  stdin=subprocess.DEVNULL, capture_output=True).stdout
-                  for options in (["-v", "--format", "json"], []))
+                  for options in (["--format", "json"], []))
     return logs, json.loads(said or "{}"), text
 
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""terse.py ARGUMENT... - prints each statement of `explain` on one line, with the lines that it names."""
+"""terse.py ARGUMENT... - prints each statement of `explain` but the timeline on one line."""
 import json
 import subprocess
 import sys
@@ -14,21 +14,17 @@ def lines(statement):
     return f"({place(statement['first_line'])} to {place(statement['last_line'])})"
 
 
-def show_incident(kind, incident):
-    nodes = [f"{key}={incident[key]}" for key in ("node", "other", "old_leader", "new_leader") if incident.get(key)]
-    length = "no length" if incident["length_s"] is None else f"{incident['length_s']:g} s"
-    near = [f"{key}={incident[key]['name']}" for key in ("cause", "came_before", "meanwhile") if key in incident]
-    print(f"{kind}:", *nodes, lines(incident), length, *near)
-
-
 def show(answer):
     for lead in answer["leaders"]:
-        print("led:", lead["node"], lines(lead), *[key for key in ("hearsay", "ended", "next_start") if lead.get(key)])
-    for kind in ("open", "two_leaders", "failovers", "elections", "without_leader"):
-        for incident in answer[kind]:
-            show_incident(kind, incident)
-    for trouble in answer["troubles"]:
-        print("trouble:", trouble["says"], f"x{trouble['times']}", lines(trouble), trouble["advice"] or "no advice")
+        print("led:", lead["node"], lines(lead), *["ended"] * lead["ended"])
+    for overlap in answer["overlaps"]:
+        length = "no length" if overlap["length_s"] is None else f"{overlap['length_s']:g} s"
+        print("overlap:", overlap["other"], overlap["node"], lines(overlap), length,
+              *["if the clocks agree"] * overlap["assumes_clocks_agree"])
+    for problem in answer["problems"]:
+        print("problem:", problem["name"], "of", problem["node"], *filter(None, [problem["peer"]]), f"x{problem['times']}", lines(problem))
+    for log in answer["mixed_logs"]:
+        print("mixed:", log)
     for clock in answer["clocks"]:
         print("clock:", clock["node"], "varies" if clock["varies"] else f"{clock['ahead_s']:+.1f} s", lines(clock))
     for step in answer["backward_stamps"]:

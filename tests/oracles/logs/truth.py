@@ -29,7 +29,7 @@ SYSTEMS = Path(__file__).resolve().parents[3] / "src/adapters/logs"
 RULES_OF = {"valkey": "redis", "valkey-cluster": "redis-cluster"}
 # The groups that are not judged: the truth follows a stream or a queue.
 OTHER_ELECTIONS = ("metadata", "RabbitMQ metadata store")
-KINDS = ("leaders", "failovers", "two_leaders")
+KINDS = ("leaders", "overlaps")
 
 
 def parse_options():
@@ -104,17 +104,17 @@ def keep(trace, logs, place):
 
 
 def ask(logs, run):
-    """The answer, or None if the logs are refused, not understood, or about another election."""
+    """The answer, or None if the logs are refused, or about another election."""
     with tempfile.TemporaryDirectory() as folder:
         variants.write_logs(logs, folder)
         done = subprocess.run([PROGRAM, "explain", "--format", "json", folder],
                               capture_output=True, text=True)
-    if done.returncode not in (0, 2, 3):
+    if done.returncode not in (0, 2):
         sys.exit(f"explain: exit {done.returncode}: {done.stderr}")
     said = json.loads(done.stdout) if done.returncode == 0 else {}
     if said.get("group") in (*OTHER_ELECTIONS, *run.voters):
         return None
-    return said if said.get("system") and "leaders" in said else None
+    return said or None
 
 
 def show_truth(run):
@@ -145,7 +145,7 @@ def judge_run(folder, run, options):
         if name == "whole":
             omissions = verdict.omissions()
             complaints += [f"missing in {key}: {one}" for key in omissions for one in omissions[key]]
-            for key, real in zip(KINDS, (truth.reigns, truth.failovers(), truth.overlaps())):
+            for key, real in zip(KINDS, (truth.reigns, truth.overlaps())):
                 count[key, "all"] += len(real)
                 count[key, "some"] += len(real) - len(omissions[key])
         for complaint in complaints:
@@ -154,9 +154,9 @@ def judge_run(folder, run, options):
 
 
 def print_table(counts):
-    row = "{:15}{:>5}" + "{:>14}" * 5
-    print(row.format("", "", "false, of", "false, of", "leaders", "failovers", "two leaders"))
-    print(row.format("system", "runs", "whole logs", "cut logs", "found", "found", "found"))
+    row = "{:15}{:>5}" + "{:>14}" * 4
+    print(row.format("", "", "false, of", "false, of", "leaders", "overlaps"))
+    print(row.format("system", "runs", "whole logs", "cut logs", "found", "found"))
     for system, count in counts.items():
         print(row.format(system, count["runs"], *(f"{count[key, 'some']} of {count[key, 'all']}"
                                                   for key in ("whole", "cut", *KINDS))))

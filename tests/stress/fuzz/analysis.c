@@ -1,11 +1,12 @@
 /* Any bytes as the logs of up to four members: whatever they say, in
  * whatever order and by whatever clocks, the analysis keeps the promises of
- * logs/analyse/findings.h, and the brief answer keeps its length.
+ * logs/analyse/findings.h.
  *
  * The first byte chooses the settings.  Each three that follow are a line: who writes it, of whom
  * and in which term; what it means; and how much later it comes, or how the writer's clock jumps.
  */
 #include <stdio.h>
+#include <string.h>
 
 #include "core/base/error.h"
 #include "core/base/macros.h"
@@ -31,7 +32,7 @@ enum {
     WHOLE_SECONDS = 8,
     HAS_GROUPS = 16,
     IS_PASTE = 32,
-    IS_LONG = 64,
+    SOME_LACK_TIME = 64,
     IS_SIGNED = 128
 };
 
@@ -68,27 +69,27 @@ static const char *const meanings[] = {
     "candidate",
     "names",
     "rival",
-    "missed",
-    "hears",
+    "leads also",
+    "stop also",
     "start",
     "stop",
     "crashed",
     "leaderless",
-    "seeks",
+    "follows names",
     ">ask",
     "<ask >yes",
     "<yes",
     "note",
     "leads rival",
     "follower rival",
-    "leads missed",
+    "follower leaderless",
     "candidate >ask",
-    "follows hears",
+    "resigns leaderless",
     "start leader",
     "names also",
     "sentinel names",
-    "sentinel hears",
-    "sentinel missed",
+    "sentinel",
+    "sentinel leaderless",
     "sentinel lost",
     "sentinel start",
     "sentinel <ask",
@@ -106,14 +107,6 @@ static void add_rules(struct log_reader *reader, uint8_t choice) {
             choice & HAS_TERMS ? "{term}" : "{key}", choice & HAS_GROUPS ? "{group}" : "{w}");
     }
     must(log_reader_rules(reader, "f.logs", text, (size_t)used, &info) == ERR_NONE, info.text);
-}
-
-static struct log_input *begin_log(struct log_reader *reader, const char *path, uint8_t choice) {
-    struct log_input *input = log_input_open(reader, choice & IS_PASTE ? "paste.log" : path);
-    struct err_info info;
-    for (int i = 0; (choice & IS_LONG) != 0 && i < PASTE_LINES_MAX; i++)
-        (void)log_input_feed(input, "x\n", 2, &info);
-    return input;
 }
 
 static void add_lines(struct log_reader *reader, const uint8_t *data, size_t size) {
@@ -141,8 +134,10 @@ static void add_lines(struct log_reader *reader, const uint8_t *data, size_t siz
 
         const int file = data[0] & IS_PASTE ? 0 : me;
         if (inputs[file] == NULL)
-            inputs[file] = begin_log(reader, paths[file], data[0]);
-        (void)log_input_feed(inputs[file], line, (size_t)length, &info);
+            inputs[file] = log_input_open(reader, paths[file]);
+        const size_t skipped =
+            (data[0] & SOME_LACK_TIME) != 0 && step % 4 == 0 ? strlen("2026-03-04 12:00:00") : 0;
+        (void)log_input_feed(inputs[file], line + skipped, (size_t)length - skipped, &info);
     }
     for (int i = 0; i < MEMBERS; i++) {
         if (inputs[i] != NULL)
@@ -166,45 +161,39 @@ static void check_entries(const struct analysis *analysis) {
 static void check_lead(const struct analysis *analysis, const struct lead *lead) {
     must(lead->node < analysis->node_count, "a lead of nobody");
     must(lead == analysis->leads.data || lead[-1].first <= lead->first, "leads out of order");
-    must(lead->first <= lead->last && lead->last <= lead_until(lead), "a lead that runs backwards");
-    must(lead->first->node == lead->node || lead->first->who == lead->node, "another's line");
-    must((lead->own_first == NULL) == (lead->own_last == NULL), "a claim with one end");
-    must(lead->end == NULL || lead->sequel == NULL, "a sequel beside an end");
+    must(lead->first <= lead->last, "a lead that runs backwards");
+    must(lead->first->fact->has_time && lead->last->fact->has_time, "a lead without a time");
+    must(!lead->is_ended || lead->sequel == NULL, "a sequel beside an end");
+    must(!analysis->nodes[lead->node].is_mixed, "a lead in the lines of several nodes");
 
-    const struct log_entry *const own[] = { lead->own_first, lead->own_last, lead->end,
-                                            lead->sequel };
+    const struct log_entry *const own[] = { lead->first, lead->last, lead->sequel };
     for (size_t i = 0; i < COUNT_OF(own); i++)
-        must(own[i] == NULL || (own[i]->node == lead->node && !own[i]->by_sentinel), "hearsay");
+        must(own[i] == NULL || (own[i]->node == lead->node && !entry_by_sentinel(own[i])),
+             "hearsay");
 }
 
-static void check_incident(const struct analysis *analysis, const struct incident *incident) {
-    const struct log_entry *first = incident->first, *last = incident->last;
-    if (incident > analysis->incidents.data && incident->kind < INCIDENT_FAILOVER)
-        must(incident[-1].kind <= incident->kind, "a grave incident after a lesser one");
-    if (incident->kind == INCIDENT_TWO_LEADERS)
-        must(incident->node != incident->other, "a leader beside itself");
-    if (incident->kind == INCIDENT_FAILOVER)
-        must(analysis->nodes[incident->node].differs[incident->other], "a failover to itself");
-    if (incident->cause != NULL)
-        must(first->ends_lead && entry_same_line(incident->cause, first), "an inferred cause");
-    if (!incident->interval.is_known)
-        return;
-
-    must(incident->interval.length_us == time_max(0, last->at_us - first->at_us),
+static void check_overlap(const struct overlap *overlap) {
+    must(overlap->earlier->node != overlap->later->node, "a leader beside itself");
+    must(overlap->interval.length_us == time_max(0, overlap->last->at_us - overlap->first->at_us),
          "a length that is not that between its lines");
-    if (first->log == last->log && first->node == last->node)
-        must(first->fact->steps_back == last->fact->steps_back, "a length across a step back");
 }
 
 static void check_analysis(const struct analysis *analysis) {
     check_entries(analysis);
     LIST_EACH (const struct lead, lead, &analysis->leads)
         check_lead(analysis, lead);
-    LIST_EACH (const struct incident, incident, &analysis->incidents)
-        check_incident(analysis, incident);
-    LIST_EACH (const struct trouble, trouble, &analysis->troubles) {
-        must(trouble->first <= trouble->worst && trouble->worst <= trouble->last, "a stray line");
-        must(trouble->count > 0 && trouble->count <= LINES_MAX, "a wrong count");
+    LIST_EACH (const struct overlap, overlap, &analysis->overlaps)
+        check_overlap(overlap);
+    LIST_EACH (const struct change, change, &analysis->changes) {
+        must(change == analysis->changes.data || change[-1].first < change->first,
+             "changes out of order");
+        must(change->first->node == change->last->node, "a repetition by another node");
+    }
+    LIST_EACH (const struct problem, problem, &analysis->problems) {
+        must(problem->first <= problem->worst && problem->worst <= problem->last, "a stray line");
+        must(problem->count > 0 && problem->count <= LINES_MAX, "a wrong count");
+        must(fact_compare_subjects(problem->first->fact, problem->last->fact) == 0,
+             "a count of several peers");
     }
 }
 
@@ -213,13 +202,12 @@ static void check_account(const struct analysis *analysis, enum account_extent e
     struct timeline picture = { 0 };
     account_add(&document, analysis, extent, extent == ACCOUNT_ALL ? &picture : NULL);
 
-    const int lines = terminal_count_lines(&document);
-    must(lines > 0 && (extent == ACCOUNT_ALL || lines <= ANSWER_LINES_MAX), "a long answer");
+    must(terminal_count_lines(&document) > 0, "no answer");
     document_free(&document);
     timeline_free(&picture);
 
     FILE *nowhere = fopen("/dev/null", "w");
-    account_json_write(nowhere, analysis, extent);
+    account_json_write(nowhere, analysis);
     fclose(nowhere);
 }
 

@@ -38,7 +38,7 @@ while read -r line; do
     echo '{"dest":"ringleader","body":{"type":"state","role":"'$role'","memory":"'$role'","wake_in_ms":9}}'
 done
 NODE
-# an excerpt with a cause, an obstacle and a line that no rule knows
+# a few lines with a cause, an obstacle and a line that no rule knows
 printf '> 2026-03-01 10:00:0%s\n' '1,000 ERROR: Error communicating with DCS' '2,000 INFO: Lock owner: None; I am a' \
     '3,000 INFO: My wal position exceeds maximum replication lag' '4,000 WARNING: something else' > paste.log
 # for a test, which goes on for seconds after its faults

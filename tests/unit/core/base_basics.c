@@ -91,7 +91,6 @@ TEST(every_error_has_a_text_and_an_exit_code) {
         text_addf(&all, "%d %s, ", (int)err_exit_code(err), err_text(err));
     EXPECT_TEXT(all.data, "0 no error, 2 bad usage, 2 bad trace, 2 the nodes have not started, "
                           "3 the trace was cut short, "
-                          "3 the logs were not understood, "
                           "3 budget exhausted, 3 the machine is too busy, "
                           "4 no file descriptors left, 4 cannot start a thread, "
                           "4 out of memory, 4 no usable terminal, 4 [...], 4 cannot read, "

@@ -50,15 +50,9 @@ static const char *times(const struct facts *facts) {
     return bytes + 1;
 }
 
-static void begin_long_log(void) {
-    begin_log();
-    for (int i = 0; i < PASTE_LINES_MAX; i++)
-        feed("x\n");
-}
-
-/* "MESSAGE: SECOND SECOND; MESSAGE: ...": a long log that ends with these lines. */
+/* "MESSAGE: SECOND SECOND; MESSAGE: ...": a log of these lines. */
 static void facts_of(const char *plan, struct text *out) {
-    begin_long_log();
+    begin_log();
     while (*plan != '\0') {
         const char *message = text_temp("%.*s", (int)strcspn(plan, ":"), plan);
         plan += strlen(message) + strlen(": ");
@@ -69,9 +63,11 @@ static void facts_of(const char *plan, struct text *out) {
     text_add(out, times(end_log()));
 }
 
-TEST(a_line_without_a_stamp_has_that_of_the_line_before_it_or_else_the_first) {
-    EXPECT_TEXT(times(read_log("begins\n" AT "01.700 x\n" AT "03.200 x\nbegins\n" AT "09.000 x\n")),
-                "1.7 3.2");
+TEST(a_line_without_a_stamp_has_no_time_and_is_not_counted_with_one_that_has) {
+    const struct log *log = read_log("I lead\n" AT "01 I lead\n" AT "09 x\n")->logs;
+    assert_true(log->fact_count == 2 && !log->facts[0].has_time && log->facts[1].has_time);
+    assert_true(ms_of(log->covered.from_us) == 1000 && ms_of(log->covered.to_us) == 9999);
+    assert_false(read_log("I lead\n")->logs->has_time);
 }
 
 TEST(lines_keep_their_order_and_stamps_that_run_backwards_are_counted) {
@@ -82,16 +78,16 @@ TEST(lines_keep_their_order_and_stamps_that_run_backwards_are_counted) {
     const struct log_step *largest = &reader->facts.logs->largest_step;
     EXPECT_TEXT(largest->before.text, "2024-03-05 00:01:00.000 begins");
     EXPECT_TEXT(largest->after.text, "2024-03-05 00:00:09.000 begins");
-    assert_int_equal(largest->after.number, PASTE_LINES_MAX + 6);
+    assert_int_equal(largest->after.number, 6);
 }
 
 TEST(a_log_with_the_newest_line_first_is_reversed_even_within_a_second) {
     begin_log();
-    FOR_EACH (line, "04.000 x", "03.500 x", "02 heard b", "02 missed b", "01.000 begins")
+    FOR_EACH (line, "04.000 x", "03.500 x", "02 I lead", "02 I run in term 1", "01.000 begins")
         feed(text_temp(AT "%s\n", line));
     const struct facts *facts = end_log();
     EXPECT_TEXT(times(facts), "1 2 2");
-    assert_int_equal(facts->logs->facts[1].rule->means, MEANS(MISSED));
+    assert_int_equal(facts->logs->facts[1].rule->means, MEANS(CANDIDATE));
 
     STORY(facts_of, "begins: 30 20 10 90 80 => 80 90 / 10 20 30\n"
                     "I lead: 90 80 70 60; begins: 50; I lead: 40 30 20 => 20x2 40 50 60x3 90\n");
@@ -126,10 +122,9 @@ TEST(of_equal_lines_the_first_and_the_last_are_kept_and_all_are_counted) {
                     "I run in term 1: 0; I run in term 2: 1; I run in term 3: 2 => 0 2x2\n");
 }
 
-TEST(events_and_the_lines_of_a_paste_are_all_kept) {
+TEST(events_are_all_kept) {
     STORY(facts_of, "begins: 0 1 2 3 => 0 1 2 3\n"
                     "became leader at term 1: 0 1 2 3 => 0 1 2 3\n");
-    EXPECT_TEXT(times(read_log(AT "01 I lead\n" AT "02 I lead\n" AT "03 I lead\n")), "1 2 3");
 }
 
 TEST(nothing_is_folded_across_a_pause_a_step_back_or_a_change) {
@@ -145,18 +140,17 @@ TEST(flapping_is_never_folded_away) {
         { "I lead", "I run in term 1" },
         { "owner b; I am a", "owner c; I am a" },
         { "owner b; I am a", "I run in term 1" },
-        { "missed b", "heard b" },
         { "id=1", "id=2" },
     };
     for (size_t pair = 0; pair < COUNT_OF(pairs); pair++) {
-        begin_long_log();
+        begin_log();
         for (int s = 0; s < 8; s++)
             log_at(s * 1000, pairs[pair][s % 2]);
         EXPECT_TEXT(times(end_log()), "0 1 2 3 4 5 6 7");
     }
 }
 
-TEST(the_worst_line_of_a_trouble_is_kept) {
+TEST(the_worst_line_of_a_problem_is_kept) {
     STORY(facts_of, "took 2s: 0 1 2; took 9s: 3; took 1s: 4 5 6 => 0 2x2 3 6x3\n");
 }
 
@@ -282,7 +276,7 @@ TEST(bytes_that_the_caller_has_read_already_count) {
 }
 
 TEST(what_is_not_a_log_is_refused_with_the_reason) {
-    STORY(open_path, "$ : > e; echo it begins > w; tail -c 3000 zstd > b; head -c 20 zstd > z\n"
+    STORY(open_path, "$ : > e; echo words > w; tail -c 3000 zstd > b; head -c 20 zstd > z\n"
                      "$ tar cf t A.log; cp A.log n.csv; mkdir none few; cp e w few\n"
                      "e       => bad trace: e is empty\n"
                      "w       => bad trace: w has no time stamp in a form that ringleader knows\n"
@@ -293,12 +287,6 @@ TEST(what_is_not_a_log_is_refused_with_the_reason) {
                      "none    => bad trace: none is a folder without logs\n"
                      "few     => bad trace: few/e is empty, and no other file is a log\n"
                      "nowhere => bad usage: cannot open nowhere: No such file or directory\n");
-}
-
-TEST(a_document_that_is_too_long_to_hold_is_refused) {
-    STORY(open_path, "$ mkdir h; cp A.log h; yes ' \"a\": 1,' | head -c 34000000 | gzip -1 > h/j\n"
-                     "h/j => bad trace: h/j has more than 32 MiB, and [...]\n"
-                     "h   => h/A.log=A -h/j [...]\n");
 }
 
 TEST(an_archive_that_asks_for_a_huge_window_is_refused) {
@@ -340,7 +328,7 @@ TEST(the_writers_of_all_files_have_a_limit) {
 }
 
 TEST(the_facts_have_a_limit_to_which_repetitions_do_not_count) {
-    begin_long_log();
+    begin_log();
     for (int i = 0; i < 1000; i++)
         log_at(i, "I lead");
 

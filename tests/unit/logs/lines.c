@@ -17,7 +17,7 @@
 static void stamp_of(const char *line, struct text *out) {
     const struct facts *facts = read_log(line);
     const struct log *log = facts->logs;
-    if (facts->log_count == 0) {
+    if (facts->log_count == 0 || !log->has_time) {
         text_add(out, "none");
         return;
     }
@@ -45,7 +45,7 @@ TEST(every_format_gives_the_same_moment) {
           "[31374] 2024/03/05 07:08:09.250000 [INF] Starting         => 09.250+0 -\n"
           "12297:X 05 Mar 2024 07:08:09.250 # +new-epoch 40          => 09.250+0 -\n"
           "redis-1  | 1:X 05 Mar 2024 07:08:09.250 # +new-epoch 40   => 09.250+0 - redis-1\n"
-          "Sentinel_2 12297:X 05 Mar 07:08:09.250 # +new-epoch 40    => 09.250+0 - Sentinel_2\n"
+          "Sentinel_2 12297:X 05 Mar 07:08:09.250 # +new-epoch 40    => 09.250+0 -\n"
           "[6564] 05 Mar 07:08:09.250 # +new-epoch 289               => 09.250+0 -\n"
           "Mar  5 07:08:09 web1 Keepalived_vrrp[3021]: (V) x         => 09.000+999 - web1\n"
           "Mar 05 07:08:09.250000 web1 systemd: x                    => 09.250+0 - web1\n"
@@ -102,15 +102,10 @@ TEST(the_stamps_of_other_systems_and_of_viewers_give_the_same_moment) {
           "3/5/2024, 7:08:09 AM x y => 09.000+999 -\n"
           "05.03.2024 07:08:09 x => 09.000+999 -\n"
           "5/3/2024 8:08:09 PM 2024-03-05 07:08:09.250 x => 09.250+0 -\n"
-          "March 5th 2024, 07:08:09.250  x y  notice  srv-d => 09.250+0 - srv-d\n"
-          "Mar 5, 2024 @ 07:08:09.250\tdb-1\tx y => 09.250+0 - db-1\n"
-          "2024-03-05 14:08:09.251 ICT[1] 2024/03/05 07:08:09.250 x => 09.250+0 -\n"
-          "db-1 main 03-05 07:08:09 2024-03-05 07:08:09.250 x => 09.250+0 - db-1\n"
-          "2024-03-05T07:08:09.3Z ecs/app/db-1 main I0305 07:08:09.250000 x"
-          " => 09.250+0 UTC db-1\n"
-          "\"2024-03-05T07:08:09.250Z\",\"db-1\",\"shop\",\"x, y\" => 09.250+0 UTC db-1\n"
-          "1709622489250,\"{\"\"ts\"\":1709622489.25,\"\"msg\"\":\"\"x\"\"}\" => 09.250+0 UTC\n"
-          "shop db-1 main {\"ts\":1709622489.25,\"msg\":\"x y => 09.250+0 UTC db-1\n"
+          "March 5th 2024, 07:08:09.250  x y  notice  srv-d => 09.250+0 -\n"
+          "Mar 5, 2024 @ 07:08:09.250\tdb-1\tx y => 09.250+0 -\n"
+          "> 2024-03-05 07:08:09.250 x => 09.250+0 -\n"
+          "db-1 main 2024-03-05 07:08:09.250 x => none\n"
           "{\"host\":\"db-1\",\"message\":\"2024-03-05 07:08:09.250 x\"} => 09.250+0 - db-1\n"
           "it broke at 2024-03-05 07:08:09 or so => none\n");
 }
@@ -180,13 +175,8 @@ TEST(a_stamp_on_a_line_of_its_own_dates_the_message_after_it) {
                                          "=INFO REPORT==== 5-Mar-2024::07:30:00 ===\nit begins\n");
     EXPECT_TEXT(dates(facts), "2024-03-05 07:08, 2024-03-05 07:30");
     EXPECT_TEXT(date_of(facts->logs->facts->line.at.to_us), "2024-03-05 07:08:09.999");
-}
-
-TEST(lines_whose_breaks_were_lost_are_separated_but_not_at_a_time_in_a_message) {
-    EXPECT_TEXT(
-        dates(read_log("[1] 2024/03/05 07:00:00 [INF] begins "
-                       "[1] 2024/03/05 07:15:00 [INF] until 2024/03/05 07:20:00 it begins")),
-        "2024-03-05 07:00, 2024-03-05 07:15");
+    assert_false(read_log("=INFO REPORT==== 5-Mar-2024::07:08:09 ===\nx\nit begins\n")
+                     ->logs->facts->has_time);
 }
 
 TEST(a_year_a_date_or_a_zone_that_comes_later_or_in_another_log_counts_for_all_lines) {
@@ -267,6 +257,11 @@ TEST(each_writer_in_a_file_has_its_own_log) {
     assert_true(log[1].fact_count == 1 && log[3].steps_back == 0);
     facts = read_log("2024-03-05 07:00:00 x\nName | Role\nit begins\n");
     assert_int_equal(facts->logs->fact_count, 1);
+}
+
+TEST(the_quotes_that_a_spreadsheet_has_doubled_are_single_again) {
+    EXPECT_TEXT(read_log("begins \"\"a\"\"\n")->logs->facts->line.text, "begins \"a\"");
+    EXPECT_TEXT(read_log("begins \"\" a\n")->logs->facts->line.text, "begins \"\" a");
 }
 
 TEST(a_long_line_is_quoted_from_where_it_matches) {

@@ -63,7 +63,7 @@ TEST(a_quotation_that_begins_within_a_password_does_not_show_it) {
 }
 
 TEST(a_field_captures_no_password) {
-    const struct facts *facts = read_log("2024-03-05 07:00:00 heard x://u:SECRET@h\n");
+    const struct facts *facts = read_log("2024-03-05 07:00:00 owner x://u:SECRET@h; I am a\n");
     assert_string_equal(facts->logs->facts->names.who, "x://u:******@h");
 }
 
