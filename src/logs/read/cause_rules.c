@@ -36,6 +36,11 @@ static enum err begin_block(const struct block_line *self, enum cause_kind kind)
     if (self->value[strspn(self->value, "abcdefghijklmnopqrstuvwxyz0123456789-")] != '\0')
         return refuse(self, "expected a name such as `slow-disk`");
 
+    LIST_EACH (struct log_cause *const, earlier, &file->causes) {
+        if (text_equal((*earlier)->name, self->value))
+            return refuse(self, "a block above has this name");
+    }
+
     struct log_cause *cause = list_grow(&file->causes, 1) ? malloc(sizeof *cause) : NULL;
     if (cause == NULL)
         return ERR_NO_MEMORY;

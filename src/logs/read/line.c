@@ -628,6 +628,22 @@ static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
     }
 }
 
+/* Returns the end of the Kubernetes name that begins at `at`. */
+static const char *skip_dns_label(const char *at) {
+    return is_lower(*at) ? at + strspn(at, "abcdefghijklmnopqrstuvwxyz0123456789-") : at;
+}
+
+/* Does the name end as Kubernetes ends that of a pod: with an ordinal, or with five characters of
+ * its alphabet for generated names? */
+static bool is_pod(struct slice name) {
+    const char *hyphen = memrchr(name.data, '-', name.length), *end = name.data + name.length;
+    if (hyphen == NULL || hyphen + 1 == end)
+        return false;
+
+    return skip_digits(hyphen + 1) == end ||
+           (end - hyphen == 6 && strspn(hyphen + 1, "bcdfghjklmnpqrstvwxz2456789") == 5);
+}
+
 /* ---- wrappers: syslog, journald, container runtimes ------------------------------------------ */
 
 /* Parser state for one line. */
@@ -838,6 +854,25 @@ static inline const char *record_at(const char *at) {
     return *at == '{' && *skip_blanks(at + 1) == '"' ? at : NULL;
 }
 
+/* Skips stern's `POD CONTAINER ` as skip_prefix() does.  No punctuation sets these words off, so
+ * they count only before a timestamp or a record. */
+static const char *skip_pod_prefix(const char *at, struct log_line *out) {
+    const struct slice pod = slice_between(at, skip_dns_label(at));
+    if (at[pod.length] != ' ' || !is_pod(pod))
+        return at;
+
+    const char *container = at + pod.length + 1, *end = skip_dns_label(container);
+    struct stamp stamp;
+    struct found_stamp found;
+    if (end == container || *end != ' ' ||
+        (record_at(end + 1) == NULL && !find_stamp(end + 1, true, &stamp, &found)))
+        return at;
+
+    out->source = pod;
+    out->part = slice_between(at, end);
+    return end + 1;
+}
+
 /* Is the record's message a whole line of another program, with its own stamp? */
 static bool holds_line(const struct record *record) {
     struct stamp stamp;
@@ -982,6 +1017,9 @@ void line_read(struct line_buffers *buffers, const char *writer_keys, struct sli
     }
 
     const char *start = skip_prefix(line.data, out);
+    if (start == line.data)
+        start = skip_pod_prefix(start, out);
+
     struct parser parser = { buffers,     out,       writer_keys, .after_stamp = start,
                              .at = start, .end = end };
     if (out->kind == LINE_MESSAGE && pass_wrappers(&parser))

@@ -105,7 +105,7 @@ TEST(the_stamps_of_other_systems_and_of_viewers_give_the_same_moment) {
           "March 5th 2024, 07:08:09.250  x y  notice  srv-d => 09.250+0 -\n"
           "Mar 5, 2024 @ 07:08:09.250\tdb-1\tx y => 09.250+0 -\n"
           "> 2024-03-05 07:08:09.250 x => 09.250+0 -\n"
-          "db-1 main 2024-03-05 07:08:09.250 x => none\n"
+          "db_1 main 2024-03-05 07:08:09.250 x => none\n"
           "{\"host\":\"db-1\",\"message\":\"2024-03-05 07:08:09.250 x\"} => 09.250+0 - db-1\n"
           "it broke at 2024-03-05 07:08:09 or so => none\n");
 }
