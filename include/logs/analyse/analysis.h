@@ -1,4 +1,4 @@
-/* Who led when and what went wrong, as far as the lines of the logs say so. */
+/* Finds the leads, the timeline and the known problems that the lines of logs show. */
 #pragma once
 
 #include "core/base/error.h"

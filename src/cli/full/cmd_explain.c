@@ -1,4 +1,4 @@
-/* `explain`: who led when and what went wrong, from log files, traces or saved results. */
+/* `explain`: describes log files, traces or saved results. */
 #include <stdio.h>
 
 #include "campaign/reporter.h"
