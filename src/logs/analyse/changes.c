@@ -8,9 +8,6 @@
 
 enum { CURRENT_MAX = 8 };
 
-#define MEANS_CHANGE                                                                               \
-    (MEANS_ROLE | MEANS_WHO_LEADS | MEANS(LEADERLESS) | MEANS(START) | MEANS(STOP) | MEANS(CRASHED))
-
 /* The statements of one process that no later line has contradicted, the oldest first. */
 struct current {
     size_t changes[CURRENT_MAX]; /* indexes */

@@ -120,10 +120,8 @@ const char *line_matcher_advice(const struct line_matcher *self, const char *rul
 /* ---- choosing a match ---- */
 
 static enum match_class class_of(const struct log_rule *rule) {
-    const uint32_t notable = MEANS_ROLE | MEANS(NAMES) | MEANS(RIVAL) | MEANS(LEADERLESS) |
-                             MEANS(START) | MEANS(STOP) | MEANS(CRASHED);
     if (rule->cause == NULL)
-        return (rule->means & notable) != 0 ? MATCH_EVENT : MATCH_NONE;
+        return (rule->means & MEANS_CHANGE) != 0 ? MATCH_EVENT : MATCH_NONE;
     if (rule->means_unreachable)
         return MATCH_UNREACHABLE;
 

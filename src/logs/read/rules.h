@@ -58,6 +58,9 @@ enum meaning {
 #define MEANS_ROLE                                                                                 \
     (MEANS_LEADING | MEANS_LED | MEANS(FOLLOWER) | MEANS(FOLLOWS) | MEANS(LOST) |                  \
      MEANS(PRE_VOTE) | MEANS(CANDIDATE))
+/* The line belongs in a timeline: it shows a role, a leader, a start or a stop. */
+#define MEANS_CHANGE                                                                               \
+    (MEANS_ROLE | MEANS_WHO_LEADS | MEANS(LEADERLESS) | MEANS(START) | MEANS(STOP) | MEANS(CRASHED))
 
 enum { LOG_WORD_BYTES = 24, LOG_WORDS_BYTES = 64 };
 enum { RULES_BYTES_MAX = 1 << 18 }; /* of one file */
