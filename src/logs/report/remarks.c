@@ -119,9 +119,13 @@ static struct pairs find_pairs(const struct wording *words,
     return pairs;
 }
 
-static const char *more_pairs(const struct pairs *pairs) {
+static struct log_phrase more_pairs(const struct pairs *pairs) {
     const int more = pairs->count - 1;
-    return more > 0 ? text_temp(" The same holds for %d more pair%s.", more, plural(more)) : "";
+    struct log_phrase sentence = { "" };
+    if (more > 0)
+        text_format(sentence.data, sizeof sentence.data, " The same holds for %d more pair%s.",
+                    more, plural(more));
+    return sentence;
 }
 
 static bool share_name(const struct analysis *analysis, uint8_t a, uint8_t b) {
@@ -152,7 +156,7 @@ void remarks_add_warnings(struct document *out, const struct wording *words) {
         document_add(out, BLOCK_ITEM,
                      "The logs of %s and %s do not overlap in time, and their clocks were not "
                      "compared, so their order is unknown.%s Lines are listed by their timestamps.",
-                     pairs.first.data, pairs.second.data, more_pairs(&pairs));
+                     pairs.first.data, pairs.second.data, more_pairs(&pairs).data);
 }
 
 static void remark_on_nodes(struct remarks *self) {
@@ -163,12 +167,12 @@ static void remark_on_nodes(struct remarks *self) {
     struct pairs pairs = find_pairs(self->words, share_name);
     if (pairs.count > 0)
         remark(self, "%s and %s state the same name, and may be one node.%s", pairs.first.data,
-               pairs.second.data, more_pairs(&pairs));
+               pairs.second.data, more_pairs(&pairs).data);
 
     pairs = find_pairs(self->words, are_not_compared);
     if (pairs.count > 0)
         remark(self, "The clocks of %s and %s were not compared.%s", pairs.first.data,
-               pairs.second.data, more_pairs(&pairs));
+               pairs.second.data, more_pairs(&pairs).data);
 }
 
 static void remark_on_choices(struct remarks *self) {
