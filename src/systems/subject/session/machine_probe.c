@@ -22,6 +22,8 @@
 
 #define GIVE_UP "exit " TEXT_OF(PROBE_FAILS)
 
+#define REQUIRE_OWN_PROC "read -r id rest < /proc/self/stat; [ \"$id\" = $$ ] || " GIVE_UP
+
 /* The fault comes a moment after the start, so a command gets many chances to run into it. */
 #define UNTIL_IT_FAILS(command)                                                                    \
     "i=0; while " command "; do i=$((i + 1)); [ $i -lt 100 ] || " GIVE_UP "; sleep 0.02; done"
@@ -40,13 +42,14 @@ static const struct {
                    "Linux 5.7 or later",
     },
     [PROBE_FULL_DISK] = {
-        .script = UNTIL_IT_FAILS("echo >> \"$NODE_DIR/probe\""),
+        /* With the host's /proc, a write may fail by chance: /proc/PID is another process. */
+        .script = REQUIRE_OWN_PROC "; " UNTIL_IT_FAILS("echo >> \"$NODE_DIR/probe\""),
         .disk_us = DISK_FULL,
         .refusal = "a node's disk cannot be made full on this machine: that needs seccomp of "
                    "Linux 5.7 or later, and a /proc of the node's own",
     },
     [PROBE_PROCESSES] = {
-        .script = "read -r id rest < /proc/self/stat; [ \"$id\" = $$ ] || " GIVE_UP,
+        .script = REQUIRE_OWN_PROC,
         .refusal = "the processes of a node cannot be told apart on this machine: that needs "
                    "a /proc of the node's own, which a container may refuse",
     },
