@@ -6,7 +6,7 @@ export LC_ALL=C
 
 # calls | the only places that may (- for none) | what to do instead; in regular expressions
 export CALLS='
-(fork|vfork|system|popen|daemon) | src/systems/(node/(member|supervisor)|clock/member_clock|workload/(requests|app_processes))[.]c|src/bench/pool/worker | never fork a program with threads: posix_spawn
+(fork|vfork|system|popen|daemon) | src/systems/(node/(member|supervisor)|clock/member_clock|workload/(requests|app_processes))[.]c|src/harness/worker_pool/worker | never fork a program with threads: posix_spawn
 pthread_(cancel|kill|detach|exit) | - | end a thread by its wake descriptor and join it
 (strn?cpy|strn?cat|v?sprintf|gets|stpcpy) | - | core/base/text.h, snprintf
 (s?rand|rand_r|s?random|[dejlmn]rand48|arc4random[a-z_]*) | - | core/base/rng.h is the only source of random numbers
@@ -16,9 +16,9 @@ u?sleep | - | wait in poll, with a deadline
 (strtok|atoi|atoll?|atof|tmpnam|mktemp|tempnam|gmtime|localtime|ctime|asctime) | - | no errors, or not for threads: core/base/text.h, mkstemp, localtime_r
 (setjmp|longjmp|siglongjmp) | - | return an error
 assert | - | REQUIRE of core/base/require.h stays on in every build
-(secure_)?getenv | src/(runtime/(io|session)|cli|tui|bench/pool)/|src/systems/(node/(inside|member)|subject/session/system_file)[.]c | read the environment in io, session, cli or tui
-(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(runtime/io/print|runtime/session/trace_file|campaign/scratch|bench/pool/worker)[.]c|src/tui/draw/ | print() of runtime/io/print.h: foreign text may hold orders to the terminal
-(exit|_exit|_Exit|quick_exit|abort) | src/(runtime/io/interrupt|runtime/session/|cli/|bench/pool/|tui/|web/)|src/systems/(node/(inside|member|supervisor)|clock/member_clock)[.]c | return an error, or REQUIRE'
+(secure_)?getenv | src/(runtime/(io|session)|cli|tui|harness/worker_pool)/|src/systems/(node/(inside|member)|subject/session/system_file)[.]c | read the environment in io, session, cli or tui
+(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(runtime/io/print|runtime/session/trace_file|campaign/scratch|harness/worker_pool/worker)[.]c|src/tui/draw/ | print() of runtime/io/print.h: foreign text may hold orders to the terminal
+(exit|_exit|_Exit|quick_exit|abort) | src/(runtime/io/interrupt|runtime/session/|cli/|harness/worker_pool/|tui/|web/)|src/systems/(node/(inside|member|supervisor)|clock/member_clock)[.]c | return an error, or REQUIRE'
 
 # shellcheck disable=SC2046,SC2016
 awk '

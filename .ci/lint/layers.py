@@ -20,19 +20,19 @@ MAY_USE = {
         "tui": "core runtime report campaign",
         "logs": "core runtime report",
         "systems": DASHBOARD + " logs",
-        "bench": "core runtime report campaign systems",
-        "cli": DASHBOARD + " campaign logs systems bench",
+        "harness": "core runtime report campaign systems",
+        "cli": DASHBOARD + " campaign logs systems harness",
         "web": DASHBOARD + " cli",
     },
     "core": {
         "base": "",
         "election": "base",
         "trace": "base election",
-        "judge": "base election trace",
-        "tell": "base election trace",
+        "checker": "base election trace",
+        "describe": "base election trace",
         "scenario": "base election trace",
-        "ring": "base election trace",
-        "sim": "base election trace ring",
+        "network": "base election trace",
+        "sim": "base election trace network",
     },
     "runtime": {"threads": "", "io": "threads", "program": "threads", "session": "threads io program"},
     "tui": {
@@ -43,32 +43,32 @@ MAY_USE = {
         "keys": "draw terminal model widgets",
         "pages": "draw terminal model widgets keys",
     },
-    "logs": {"read": "", "analyse": "read", "report": "read analyse", "live": "read"},
-    "bench": {
-        "explore": "",
-        "faults": "",
-        "pool": "",
-        "check": "explore",
+    "logs": {"read": "", "analysis": "read", "report": "read analysis", "live": "read"},
+    "harness": {
+        "model_checker": "",
+        "random_faults": "",
+        "worker_pool": "",
+        "program_model": "model_checker",
         "survey": "",
-        "test": "check explore faults",
+        "test_suite": "program_model model_checker random_faults",
     },
 }
 # The files that lie directly in such a folder may use all its subfolders, but these only them.
 SHARED_WITH_SUBFOLDERS = re.compile(r"tui/(themes|subject_tui|tui_options)\.")
-FULL_ONLY = re.compile(r"(bench|systems|logs|cli/full)/")
+FULL_ONLY = re.compile(r"(harness|systems|logs|cli/full)/")
 
 # A library's headers, and the only files that may include them.
 LIBRARIES = {
     r"n?curses\.h|term\.h|ncursesw/.*": r"tui/terminal/.*\.c",
-    r"xxhash\.h": r"bench/explore/search\.c",
+    r"xxhash\.h": r"harness/model_checker/search\.c",
     r"zstd(_errors)?\.h": r"logs/.*",
     r"pcre2\.h": r"(logs|systems)/.*",
-    r"pthread\.h": r"(runtime|bench|systems|cli|web)/.*",
+    r"pthread\.h": r"(runtime|harness|systems|cli|web)/.*",
     r"getopt\.h": r"cli/.*",
 }
 
 # These do no I/O.
-PURE = re.compile(r"core/|systems/subject/(trace|judge|scenario|tell)/|bench/faults/|bench/explore/(?!search)")
+PURE = re.compile(r"core/|systems/subject/(trace|checker|scenario|describe)/|harness/random_faults/|harness/model_checker/(?!search)")
 PURE_HEADERS = re.compile(r"(std(arg|bool|int|def|io|lib)|string|ctype|limits|inttypes|wchar)\.h")
 PURE_SYMBOLS = re.compile("|".join([
     # what gcc and clang make of loops, wide division, counting bits and the stack protector
@@ -89,7 +89,7 @@ WORDS_OF_WEB = re.compile(r"IN_BROWSER|__wasm__")
 
 # A name, and the only files that may use it.  A second run is the dashboard's --beside.
 RESERVED_NAMES = {
-    "session_open": r"campaign/run\.c|tui/tui_main\.c|runtime/session/(session|second_run)\.[ch]",
+    "session_open": r"campaign/run\.c|tui/tui_main\.c|runtime/session/(session|comparison)\.[ch]",
     "struct options": r"cli/.*|web/web_main\.c",
 }
 

@@ -1,4 +1,5 @@
-/* What plays the runs of a campaign side by side.  bench/pool has the two that there are. */
+/* What plays the runs of a campaign side by side.  harness/worker_pool has the two that there are.
+ */
 #pragma once
 
 #include <stdatomic.h>

@@ -12,7 +12,7 @@
 #include <stdio.h>
 
 #include "campaign/campaign.h"
-#include "campaign/keep.h"
+#include "campaign/save.h"
 #include "campaign/results.h"
 #include "core/base/range.h"
 #include "report/files.h"

@@ -17,7 +17,7 @@
 #include "campaign/run.h"
 #include "core/base/range.h"
 #include "core/base/text.h"
-#include "core/judge/unjudged.h"
+#include "core/checker/unchecked.h"
 #include "core/scenario/scenario.h"
 #include "core/trace/summary.h"
 #include "report/command_line.h"

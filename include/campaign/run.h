@@ -11,7 +11,7 @@
 #include <stdint.h>
 
 #include "core/base/error.h"
-#include "core/judge/verdict.h"
+#include "core/checker/verdict.h"
 #include "core/scenario/scenario.h"
 #include "core/trace/availability.h"
 #include "core/trace/command.h"
@@ -20,11 +20,11 @@
 #include "core/trace/property.h"
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
-#include "report/told_story.h"
+#include "report/incident_summary.h"
 #include "runtime/io/output.h"
 #include "runtime/session/session.h"
 #include "runtime/session/trace_source.h"
-#include "core/judge/monitor.h"
+#include "core/checker/monitor.h"
 
 /* ---- what is played ---- */
 

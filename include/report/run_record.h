@@ -10,7 +10,7 @@
 
 #include "core/base/node.h"
 #include "core/scenario/roles.h"
-#include "core/tell/story.h"
+#include "core/describe/incident.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/state.h"

@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 #include "core/election/rules.h"
-#include "core/judge/unjudged.h"
+#include "core/checker/unchecked.h"
 #include "core/trace/header.h"
 #include "core/trace/summary.h"
 #include "report/document.h"

@@ -6,7 +6,7 @@
 #include "core/trace/header.h"
 #include "report/document.h"
 #include "report/phrases.h"
-#include "report/repeat.h"
+#include "report/reproduce.h"
 #include "report/run_record.h"
 #include "report/sections.h"
 #include "runtime/io/print.h"

@@ -5,14 +5,14 @@
 #include <stdio.h>
 
 #include "campaign/campaign.h"
-#include "campaign/keep.h"
+#include "campaign/save.h"
 #include "campaign/results.h"
 #include "campaign/results_ci.h"
 #include "campaign/results_json.h"
 #include "campaign/run.h"
 #include "core/base/error.h"
 #include "core/base/text.h"
-#include "core/judge/verdict.h"
+#include "core/checker/verdict.h"
 #include "report/command_line.h"
 #include "report/document.h"
 #include "report/files.h"

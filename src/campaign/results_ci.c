@@ -10,7 +10,7 @@
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/judge/verdict.h"
+#include "core/checker/verdict.h"
 #include "core/trace/summary.h"
 #include "runtime/io/print.h"
 

@@ -10,7 +10,7 @@
 #include "campaign/table.h"
 #include "core/base/error.h"
 #include "core/base/text.h"
-#include "core/judge/verdict.h"
+#include "core/checker/verdict.h"
 #include "report/document.h"
 #include "report/sections.h"
 

@@ -15,7 +15,7 @@
 #include "core/base/text.h"
 #include "runtime/io/lines.h"
 #include "runtime/io/print.h"
-#include "runtime/io/trace_or_logs.h"
+#include "runtime/io/file_type.h"
 #include "runtime/threads/buffer.h"
 
 enum { LINE_BYTES_MAX = 1 << 30, MISSING_LISTED_MAX = 40 };

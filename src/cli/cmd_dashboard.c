@@ -13,7 +13,7 @@
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/scenario/setting.h"
-#include "runtime/io/trace_or_logs.h"
+#include "runtime/io/file_type.h"
 #include "runtime/session/history.h"
 #include "runtime/session/setup.h"
 #include "tui/tui_options.h"

@@ -5,7 +5,7 @@
 
 #include "campaign/reporter.h"
 #include "cli/campaign_options.h"
-#include "cli/narrator.h"
+#include "cli/event_printer.h"
 #include "cli/option_row.h"
 #include "cli/option_rules.h"
 #include "cli/options.h"

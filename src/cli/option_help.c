@@ -9,7 +9,7 @@
 #include "core/base/text.h"
 #include "core/election/quorum.h"
 #include "core/election/timers.h"
-#include "core/judge/judge_programs.h"
+#include "core/checker/program_checker.h"
 #include "core/scenario/setting.h"
 #include "core/scenario/subject_settings.h"
 #include "core/trace/subject.h"

@@ -8,7 +8,7 @@
 #include "campaign/campaign.h"
 #include "campaign/reporter.h"
 #include "campaign/run.h"
-#include "cli/narrator.h"
+#include "cli/event_printer.h"
 #include "core/scenario/scenario.h"
 
 /* A scenario with its settings. */

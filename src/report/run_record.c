@@ -11,7 +11,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/roles.h"
-#include "core/tell/story.h"
+#include "core/describe/incident.h"
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
 #include "core/trace/event.h"

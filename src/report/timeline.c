@@ -8,7 +8,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/tell/words.h"
+#include "core/describe/compact.h"
 #include "core/trace/header.h"
 #include "runtime/threads/buffer.h"
 

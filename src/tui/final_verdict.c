@@ -8,10 +8,10 @@
 
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/judge/verdict.h"
+#include "core/checker/verdict.h"
 #include "core/trace/subject.h"
 #include "core/trace/summary.h"
-#include "runtime/session/second_run.h"
+#include "runtime/session/comparison.h"
 #include "runtime/session/session.h"
 #include "tui/model/dashboard.h"
 #include "tui/subject_tui.h"

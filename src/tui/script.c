@@ -22,9 +22,9 @@
 #include "runtime/session/setup.h"
 #include "tui/dispatch.h"
 #include "tui/draw/cells.h"
-#include "tui/draw/picture.h"
+#include "tui/draw/screenshot.h"
 #include "tui/model/dashboard.h"
-#include "tui/terminal/codes.h"
+#include "tui/terminal/keycodes.h"
 #include "tui/terminal/display.h"
 #include "tui/themes.h"
 

@@ -3,9 +3,9 @@
 
 #include "runtime/session/engine.h"
 #include "runtime/threads/sys.h"
-#include "tui/model/answer.h"
+#include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/intake.h"
+#include "tui/model/ingest.h"
 #include "tui/model/journal.h"
 #include "tui/model/lesson.h"
 #include "tui/model/speed.h"

@@ -7,7 +7,7 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "core/trace/subject_trace.h"
-#include "tui/draw/look.h"
+#include "tui/draw/appearance.h"
 #include "tui/draw/style.h"
 
 const char *subject_phrase(const struct subject *subject, enum tui_phrase phrase) {

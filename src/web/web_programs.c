@@ -7,7 +7,7 @@
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
-#include "runtime/program/answer.h"
+#include "runtime/program/response.h"
 #include "runtime/program/host.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/pool.h"

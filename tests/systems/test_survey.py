@@ -1,4 +1,4 @@
-"""`survey` from the command line to what it saves. unit/bench/survey_row.c covers the rules."""
+"""`survey` from the command line to what it saves. unit/harness/survey_row.c covers the rules."""
 
 # slow: it waits for many small clusters.
 # workers: 3

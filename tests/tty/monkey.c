@@ -15,7 +15,7 @@
 
 #include "tui/keys/key_navigation.h"
 #include "tui/pages/pages.h"
-#include "tui/terminal/codes.h"
+#include "tui/terminal/keycodes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 

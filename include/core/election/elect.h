@@ -33,7 +33,7 @@
 #include <stdint.h>
 
 #include "core/base/node.h"
-#include "core/election/active.h"
+#include "core/election/membership.h"
 #include "core/election/config.h"
 #include "core/election/message.h"
 #include "core/election/reasons.h"

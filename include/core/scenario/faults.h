@@ -66,7 +66,8 @@ struct fault_form {
     const char *begin;
     const char *repair; /* "" if it needs none */
 
-    /* ---- in the random search; bench/faults/schedule.h explains episodes and turns ---- */
+    /* ---- in the random search; harness/random_faults/schedule.h explains episodes and turns ----
+     */
 
     enum fault_family family;
     unsigned traits;

@@ -13,8 +13,8 @@
 #include "core/base/rng.h"
 #include "core/election/config.h"
 #include "core/election/reasons.h"
-#include "core/ring/frame.h"
-#include "core/ring/ring.h"
+#include "core/network/frame.h"
+#include "core/network/network.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 

@@ -1,8 +1,8 @@
 /* Commands: statements of a scenario, with `leader` and the like resolved to names.
  *
- * To add a fault, add a row to COMMANDS, and its effect to ring_command() in ring/ring.c or, if it
- * cuts links, to is_cut_after() in trace/cuts.c.  Nothing else lists the commands: parser, help,
- * completion, traces and every engine follow from the row.
+ * To add a fault, add a row to COMMANDS, and its effect to ring_command() in network/network.c or,
+ * if it cuts links, to is_cut_after() in trace/cuts.c.  Nothing else lists the commands: parser,
+ * help, completion, traces and every engine follow from the row.
  */
 #pragma once
 

@@ -1,7 +1,7 @@
 /* Properties: what must always hold.
  *
- * To add one, add a row to PROPERTIES; judge/judge_common.c begins with an example of the check.
- * One that only some subject has is a row in the `own_properties` of that subject.
+ * To add one, add a row to PROPERTIES; checker/common_checker.c begins with an example of the
+ * check. One that only some subject has is a row in the `own_properties` of that subject.
  */
 #pragma once
 
@@ -12,7 +12,7 @@
 
 /* The traits of a property.  Most tell when it is judged in a subject that has it. */
 enum {
-    FOR_CHECK = 1,    /* also in the model of the built-in election, by judge_safety.c */
+    FOR_CHECK = 1,    /* also in the model of the built-in election, by safety_checker.c */
     NEEDS_TERMS = 2,  /* of programs that report no term it is "not judged" */
     NEEDS_QUORUM = 4, /* it does not apply with `quorum none` */
     ON_REQUEST = 8,   /* only if the run has a limit for it */

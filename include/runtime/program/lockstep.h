@@ -15,7 +15,7 @@ enum lockstep_kind {
     LOCKSTEP_TWINS, /* each program has a twin that gets the same lines and must answer the same */
 };
 
-/* Starts all programs at time 0.  Borrows the launcher.  ERR_NO_START: see first_answer.h.
+/* Starts all programs at time 0.  Borrows the launcher.  ERR_NO_START: see startup_check.h.
  *   out  to be closed by (*out)->ring.kind->close(), then freed; NULL on failure */
 enum err lockstep_open(const struct trace_header *header, const char *command,
                        struct launcher *launcher, enum lockstep_kind kind, struct event_sink *sink,

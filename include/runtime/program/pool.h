@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "runtime/program/answer.h"
+#include "runtime/program/response.h"
 #include "runtime/program/host.h"
 
 /* Why a pool has stopped reusing processes, which is for good. */

@@ -95,7 +95,7 @@ bool process_trim_log(struct process *self);
 /* Adds the last line of its stderr that is not blank.  It may stem from an earlier life. */
 void process_last_stderr(const struct process *self, struct text *out);
 
-/* Adds the line of its stderr that says why its last life has failed (last_words.h). */
+/* Adds the line of its stderr that says why its last life has failed (stderr_tail.h). */
 void process_last_words(const struct process *self, struct text *out);
 
 /* Adds how it has ended, for example "signal 9 (Killed)", or "status 1; its last output:

@@ -6,7 +6,7 @@
 
 #include "core/base/error.h"
 #include "core/base/text.h"
-#include "core/ring/ring.h"
+#include "core/network/network.h"
 #include "core/sim/sim.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"

@@ -7,10 +7,10 @@
 #include <stdio.h>
 
 #include "core/base/error.h"
-#include "core/judge/monitor.h"
-#include "core/judge/observation.h"
-#include "core/judge/violations.h"
-#include "core/scenario/player.h"
+#include "core/checker/monitor.h"
+#include "core/checker/observation.h"
+#include "core/checker/violations.h"
+#include "core/scenario/runner.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/statement.h"
 #include "core/trace/command.h"

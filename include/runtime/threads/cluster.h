@@ -14,7 +14,7 @@
 
 #include "core/base/error.h"
 #include "core/base/node.h"
-#include "core/ring/ring.h"
+#include "core/network/network.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "runtime/threads/buffer.h"

@@ -7,7 +7,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/scenario/roles.h"
-#include "core/tell/view.h"
+#include "core/describe/view.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"

@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "core/tell/view.h"
+#include "core/describe/view.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/summary.h"

@@ -4,7 +4,7 @@
 #include <stdint.h>
 
 #include "core/base/node.h"
-#include "core/tell/view.h"
+#include "core/describe/view.h"
 #include "tui/draw/style.h"
 
 struct rect;

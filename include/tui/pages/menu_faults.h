@@ -3,7 +3,7 @@
 
 #include <stdint.h>
 
-#include "core/tell/view.h"
+#include "core/describe/view.h"
 
 struct dashboard;
 

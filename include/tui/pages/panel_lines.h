@@ -5,7 +5,7 @@
 #include <stdint.h>
 
 #include "core/base/text.h"
-#include "core/tell/view.h"
+#include "core/describe/view.h"
 #include "core/trace/state.h"
 #include "tui/draw/style.h"
 

@@ -10,7 +10,7 @@
 
 #include "core/base/error.h"
 #include "tui/draw/cells.h"
-#include "tui/terminal/codes.h"
+#include "tui/terminal/keycodes.h"
 #include "tui/themes.h"
 
 /* Catches all signals that are not ignored (nohup), and takes the terminal over: alternate screen,

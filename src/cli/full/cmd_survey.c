@@ -2,8 +2,8 @@
 #include <limits.h>
 #include <string.h>
 
-#include "bench/survey/survey.h"
-#include "bench/survey/survey_faults.h"
+#include "harness/survey/survey.h"
+#include "harness/survey/survey_faults.h"
 #include "cli/campaign_options.h"
 #include "cli/full/commands.h"
 #include "cli/option_row.h"

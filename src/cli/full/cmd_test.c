@@ -1,9 +1,9 @@
 /* `test`: searches for a failure, until it finds one or the time is up. */
 #include <string.h>
 
-#include "bench/test/search.h"
-#include "bench/test/search_model.h"
-#include "bench/test/test.h"
+#include "harness/test_suite/test_search.h"
+#include "harness/test_suite/search_model.h"
+#include "harness/test_suite/test.h"
 #include "campaign/reporter.h"
 #include "cli/campaign_options.h"
 #include "cli/full/model_options.h"

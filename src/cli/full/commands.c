@@ -3,8 +3,8 @@
 
 #include <stddef.h>
 
-#include "bench/pool/thread_executor.h"
-#include "bench/pool/worker_executor.h"
+#include "harness/worker_pool/thread_executor.h"
+#include "harness/worker_pool/worker_executor.h"
 
 #define X(name) &cmd_##name,
 static const struct subcommand *const list[] = { SUBCOMMANDS(X) NULL };

@@ -10,18 +10,18 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "bench/survey/survey_results.h"
-#include "bench/test/test_results.h"
+#include "harness/survey/survey_results.h"
+#include "harness/test_suite/test_results.h"
 #include "campaign/scenario_results.h"
 #include "core/base/error.h"
 #include "core/base/text.h"
-#include "logs/analyse/analysis.h"
+#include "logs/analysis/analysis.h"
 #include "logs/read/files.h"
 #include "logs/read/load.h"
 #include "logs/read/reader.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/lines.h"
-#include "runtime/io/trace_or_logs.h"
+#include "runtime/io/file_type.h"
 #include "runtime/session/trace_source.h"
 #include "runtime/threads/buffer.h"
 

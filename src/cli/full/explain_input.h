@@ -7,7 +7,7 @@
 #include "campaign/results.h"
 #include "campaign/shards.h"
 #include "core/base/error.h"
-#include "logs/analyse/analysis.h"
+#include "logs/analysis/analysis.h"
 #include "runtime/io/lines.h"
 #include "runtime/session/trace_source.h"
 #include "runtime/threads/buffer.h"

@@ -5,8 +5,8 @@
 
 #include "campaign/reporter.h"
 #include "cli/full/explain_input.h"
-#include "cli/full/explain_why.h"
-#include "cli/narrator.h"
+#include "cli/full/explain_query.h"
+#include "cli/event_printer.h"
 #include "core/scenario/setting.h"
 
 /* The limits that can replace those of a run. */

@@ -4,9 +4,9 @@
 #include <sched.h>
 #include <unistd.h>
 
-#include "bench/explore/config.h"
-#include "bench/explore/search.h"
-#include "bench/test/search_model.h"
+#include "harness/model_checker/config.h"
+#include "harness/model_checker/search.h"
+#include "harness/test_suite/search_model.h"
 #include "cli/parse.h"
 #include "core/base/error.h"
 #include "core/base/macros.h"

@@ -1,8 +1,8 @@
 /* The settings of `test` that bound the model checker. */
 #pragma once
 
-#include "bench/check/model_request.h"
-#include "bench/test/search.h"
+#include "harness/program_model/model_request.h"
+#include "harness/test_suite/test_search.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
 

@@ -25,7 +25,7 @@
 #include "core/base/node.h"
 #include "core/base/require.h"
 #include "core/base/time.h"
-#include "core/election/active.h"
+#include "core/election/membership.h"
 #include "core/election/config.h"
 #include "core/election/message.h"
 #include "core/election/quorum.h"

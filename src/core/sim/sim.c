@@ -1,5 +1,5 @@
 /* The simulator: a ring of nodes in virtual time, which jumps from one thing that is due to the
- * next.  The ring (ring/ring.h) runs the nodes and reports events to a sink; this file is its
+ * next.  The ring (network/network.h) runs the nodes and reports events to a sink; this file is its
  * clock and its transport.
  *
  * A frame is a message with its receiver and the time at which it is due; a flight holds a frame on
@@ -14,12 +14,12 @@
 #include "core/base/require.h"
 #include "core/base/rng.h"
 #include "core/base/time.h"
-#include "core/election/active.h"
+#include "core/election/membership.h"
 #include "core/election/config.h"
 #include "core/election/reasons.h"
-#include "core/ring/elect_node.h"
-#include "core/ring/frame.h"
-#include "core/ring/ring.h"
+#include "core/network/elect_node.h"
+#include "core/network/frame.h"
+#include "core/network/network.h"
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
 #include "core/trace/event.h"

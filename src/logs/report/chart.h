@@ -1,7 +1,7 @@
 /* The picture of who led when. */
 #pragma once
 
-#include "logs/report/wording.h"
+#include "logs/report/log_format.h"
 #include "report/document.h"
 
 /* Draws the leads and their overlaps into an empty timeline, and adds that, if there is a lead. */

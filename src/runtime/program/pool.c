@@ -21,12 +21,12 @@
 #include "core/base/rng.h"
 #include "core/base/text.h"
 #include "core/trace/event.h"
-#include "runtime/program/answer.h"
+#include "runtime/program/response.h"
 #include "runtime/program/host.h"
-#include "runtime/program/life.h"
+#include "runtime/program/transcript.h"
 #include "runtime/program/process.h"
 #include "runtime/threads/buffer.h"
-#include "runtime/threads/core_meter.h"
+#include "runtime/threads/cpu_meter.h"
 
 #define IDLE_BYTES_MAX (INT64_C(2) << 30) /* resident; much of that is shared */
 

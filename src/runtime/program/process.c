@@ -22,7 +22,7 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "runtime/program/last_words.h"
+#include "runtime/program/stderr_tail.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/redact.h"
 #include "runtime/threads/buffer.h"

@@ -11,7 +11,7 @@
 #include "core/base/require.h"
 #include "core/election/message.h"
 #include "core/election/reasons.h"
-#include "core/tell/view.h"
+#include "core/describe/view.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/state.h"

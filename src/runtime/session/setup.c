@@ -34,10 +34,10 @@
 #include "runtime/io/builtin.h"
 #include "runtime/io/lines.h"
 #include "runtime/io/print.h"
-#include "runtime/io/trace_or_logs.h"
+#include "runtime/io/file_type.h"
 #include "runtime/io/version.h"
 #include "runtime/session/catalog.h"
-#include "runtime/session/second_run.h"
+#include "runtime/session/comparison.h"
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/waiting.h"
 

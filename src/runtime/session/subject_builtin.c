@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "core/base/error.h"
-#include "core/judge/judge_election.h"
+#include "core/checker/election_checker.h"
 #include "core/scenario/faults.h"
 #include "core/scenario/subject_scenario.h"
 #include "core/sim/sim.h"

@@ -3,7 +3,7 @@
 
 #include "core/base/error.h"
 #include "core/base/reader.h"
-#include "core/judge/judge_programs.h"
+#include "core/checker/program_checker.h"
 #include "core/scenario/setting.h"
 #include "core/scenario/statement.h"
 #include "core/scenario/subject_scenario.h"
@@ -15,7 +15,7 @@
 #include "core/trace/subject.h"
 #include "core/trace/subject_trace.h"
 #include "runtime/program/launcher.h"
-#include "runtime/program/live.h"
+#include "runtime/program/realtime.h"
 #include "runtime/program/lockstep.h"
 #include "runtime/session/programs.h"
 #include "runtime/session/setup.h"

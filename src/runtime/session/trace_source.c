@@ -11,7 +11,7 @@
 #include "core/trace/event.h"
 #include "core/trace/jsonl.h"
 #include "runtime/io/lines.h"
-#include "runtime/io/trace_or_logs.h"
+#include "runtime/io/file_type.h"
 #include "runtime/threads/cluster.h"
 
 /* Parses the next line that is not empty into *out; ENGINE_EVENT stands for a record of any

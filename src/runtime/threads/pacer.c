@@ -5,7 +5,7 @@
 #include "core/base/node.h"
 #include "core/base/require.h"
 #include "core/base/time.h"
-#include "core/ring/make_event.h"
+#include "core/network/make_event.h"
 #include "core/trace/event.h"
 #include "runtime/threads/sys.h"
 

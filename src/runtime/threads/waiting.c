@@ -13,7 +13,7 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/tell/words.h"
+#include "core/describe/compact.h"
 #include "runtime/threads/sys.h"
 
 #define LOOK_NS (100 * NS_PER_MS)

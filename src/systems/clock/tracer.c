@@ -10,7 +10,7 @@
 #include "systems/clock/calls.h"
 #include "systems/clock/tracee.h"
 #include "systems/clock/vdso.h"
-#include "systems/node/inside.h"
+#include "systems/node/sandbox_io.h"
 
 #if CAN_TRACE
 #include <errno.h>

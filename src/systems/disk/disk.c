@@ -9,7 +9,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "systems/disk/full.h"
-#include "systems/node/inside.h"
+#include "systems/node/sandbox_io.h"
 #include "systems/node/member.h"
 #include "systems/subject/trace/impact.h"
 

@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "core/base/text.h"
-#include "systems/node/inside.h"
+#include "systems/node/sandbox_io.h"
 
 bool fence_socket_open(struct fence_socket *self) {
     const struct sockaddr_un address = { AF_UNIX, "\0" FENCE_SOCKET_NAME };

@@ -8,7 +8,7 @@
 #include "core/base/reader.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/ring/ring.h"
+#include "core/network/network.h"
 #include "core/trace/event.h"
 #include "core/trace/node_names.h"
 #include "runtime/program/host.h"

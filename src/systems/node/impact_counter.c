@@ -7,7 +7,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/ring/ring.h"
+#include "core/network/network.h"
 #include "core/trace/event.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/impact.h"

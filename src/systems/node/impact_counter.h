@@ -6,7 +6,7 @@
 #include <stdint.h>
 
 #include "core/base/node.h"
-#include "core/ring/ring.h"
+#include "core/network/network.h"
 #include "systems/subject/trace/impact.h"
 
 /* It begins all zero. */

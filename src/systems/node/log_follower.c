@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "core/base/text.h"
-#include "core/ring/ring.h"
+#include "core/network/network.h"
 #include "runtime/program/host.h"
 #include "runtime/program/redact.h"
 #include "runtime/threads/cluster.h"

@@ -14,9 +14,9 @@
  * `replica-fails`.
  *
  * A copy of the user's service has only the first job.  That starts on the request `begin`, and
- * again whenever it has ended.  Its output is read here (copy_output.h), and `waits` and `answered`
- * tell whether it waits for its store.  The output of one's own system is read in the same way, if
- * there are patterns for its work.
+ * again whenever it has ended.  Its output is read here (instance_output.h), and `waits` and
+ * `answered` tell whether it waits for its store.  The output of one's own system is read in the
+ * same way, if there are patterns for its work.
  *
  * The sandbox of the user's application has no jobs.  It runs the application's processes
  * (app_processes.h), perhaps with requests beside them (requests.h).  It reports `waits` and
@@ -38,7 +38,7 @@
 #include "core/base/time.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
-#include "runtime/program/last_words.h"
+#include "runtime/program/stderr_tail.h"
 #include "runtime/program/process.h"
 #include "runtime/program/redact.h"
 #include "runtime/threads/buffer.h"
@@ -46,10 +46,10 @@
 #include "systems/clock/member_clock.h"
 #include "systems/disk/disk.h"
 #include "systems/network/intermediary.h"
-#include "systems/network/unanswered.h"
+#include "systems/network/blocked_socket.h"
 #include "systems/node/components.h"
 #include "systems/node/fence_socket.h"
-#include "systems/node/inside.h"
+#include "systems/node/sandbox_io.h"
 #include "systems/node/mounts.h"
 #include "systems/node/sandbox.h"
 #include "systems/node/supervisor.h"
@@ -58,7 +58,7 @@
 #include "systems/subject/trace/writes.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/workload/app_processes.h"
-#include "systems/workload/copy_output.h"
+#include "systems/workload/instance_output.h"
 #include "systems/workload/patterns.h"
 #include "systems/workload/requests.h"
 

@@ -15,7 +15,7 @@
 #include "runtime/program/host.h"
 #include "runtime/program/launcher.h"
 #include "runtime/program/process.h"
-#include "systems/network/outside.h"
+#include "systems/network/external_client.h"
 #include "systems/node/config.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"

@@ -6,7 +6,7 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/ring/ring.h"
+#include "core/network/network.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/leaders.h"

@@ -8,7 +8,7 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/ring/ring.h"
+#include "core/network/network.h"
 #include "core/trace/term.h"
 #include "core/trace/voters.h"
 #include "logs/read/secrets.h"

@@ -27,7 +27,7 @@
 #include "runtime/program/redact.h"
 #include "runtime/threads/sys.h"
 #include "systems/node/components.h"
-#include "systems/node/inside.h"
+#include "systems/node/sandbox_io.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/impact.h"

@@ -14,11 +14,11 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "systems/node/inside.h"
+#include "systems/node/sandbox_io.h"
 #include "systems/node/member.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/setup.h"
-#include "systems/workload/copy_output.h"
+#include "systems/workload/instance_output.h"
 #include "systems/workload/patterns.h"
 
 static enum err open_log(const char *folder, int index, int *fd, struct err_info *info) {

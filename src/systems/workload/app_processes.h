@@ -2,7 +2,7 @@
  *
  * ringleader gets these lines, where N is the index of the --app, from 0:
  *   process N started TIME    at each start
- *   process N LINE            a `work`, `said` or `exit` line of copy_output.h
+ *   process N LINE            a `work`, `said` or `exit` line of instance_output.h
  *   clock TIME                no line that follows has an earlier time
  * The time of a line is that at which it was read.  Only for Linux. */
 #pragma once
@@ -14,7 +14,7 @@
 
 #include "core/base/error.h"
 #include "systems/subject/trace/setup.h"
-#include "systems/workload/copy_output.h"
+#include "systems/workload/instance_output.h"
 #include "systems/workload/patterns.h"
 
 enum { APP_STREAMS_MAX = APP_PROCESSES_MAX * COPY_STREAMS };

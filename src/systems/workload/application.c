@@ -1,4 +1,4 @@
-/* copy_output.h and requests.h list the lines that are taken here. */
+/* instance_output.h and requests.h list the lines that are taken here. */
 #include "systems/workload/application.h"
 
 #include <string.h>
@@ -6,18 +6,18 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/ring/ring.h"
+#include "core/network/network.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/kinds.h"
-#include "runtime/program/last_words.h"
+#include "runtime/program/stderr_tail.h"
 #include "systems/network/app_flows.h"
 #include "systems/node/query.h"
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/app_baseline.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"
-#include "systems/workload/copy_output.h"
+#include "systems/workload/instance_output.h"
 #include "systems/workload/job_history.h"
 #include "systems/workload/patterns.h"
 #include "systems/workload/repeats.h"

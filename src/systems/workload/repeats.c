@@ -6,7 +6,7 @@
 
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "runtime/program/last_words.h"
+#include "runtime/program/stderr_tail.h"
 
 #define LATE_US (5 * US_PER_S) /* a line that is so much later than expected has stopped coming */
 enum { COUNT_LEAST = 3 };

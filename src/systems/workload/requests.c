@@ -12,11 +12,11 @@
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "runtime/program/last_words.h"
+#include "runtime/program/stderr_tail.h"
 #include "runtime/program/process.h"
 #include "runtime/program/redact.h"
 #include "runtime/threads/sys.h"
-#include "systems/node/inside.h"
+#include "systems/node/sandbox_io.h"
 
 #define PAUSE_US (100 * US_PER_MS) /* from the end of a request to the next */
 #define OVERTAKE_US US_PER_S       /* from the start of one that has not ended */

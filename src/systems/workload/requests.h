@@ -4,7 +4,7 @@
  * these lines:
  *   served TIME     it has ended with status 0
  *   refused WORDS   it has failed, and this is how
- * Times are as in copy_output.h.  Only for Linux. */
+ * Times are as in instance_output.h.  Only for Linux. */
 #pragma once
 
 #include <stdint.h>

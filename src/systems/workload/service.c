@@ -4,8 +4,8 @@
  * start takes.  A copy that waits for the lock prints nothing, so that time is all that tells when
  * the others compete.
  *
- * Each copy's lines come through a pipe of their own (systems/workload/copy_output.h), so one may
- * overtake another's.  A handover would then look like an overlap.  So a line waits in a queue
+ * Each copy's lines come through a pipe of their own (systems/workload/instance_output.h), so one
+ * may overtake another's.  A handover would then look like an overlap.  So a line waits in a queue
  * until every running copy has reported all that it printed before. */
 #include "systems/workload/service.h"
 
@@ -15,8 +15,8 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/ring/make_event.h"
-#include "core/ring/ring.h"
+#include "core/network/make_event.h"
+#include "core/network/network.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
@@ -31,7 +31,7 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
-#include "systems/workload/copy_output.h"
+#include "systems/workload/instance_output.h"
 #include "systems/workload/job_history.h"
 #include "systems/workload/patterns.h"
 #include "systems/workload/repeats.h"

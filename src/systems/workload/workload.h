@@ -10,7 +10,7 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "runtime/program/host.h"
-#include "systems/network/network.h"
+#include "systems/network/virtual_network.h"
 #include "systems/node/members.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"

@@ -6,9 +6,9 @@
 
 #include "core/base/node.h"
 #include "tui/draw/cells.h"
-#include "tui/model/answer.h"
+#include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
-#include "tui/terminal/codes.h"
+#include "tui/terminal/keycodes.h"
 #include "tui/terminal/display.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"

@@ -3,11 +3,11 @@
 
 #include "core/base/macros.h"
 #include "core/base/text.h"
-#include "core/scenario/player.h"
+#include "core/scenario/runner.h"
 #include "core/trace/subject.h"
 #include "runtime/session/engine.h"
 #include "runtime/session/session.h"
-#include "tui/model/answer.h"
+#include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/pace.h"
 #include "tui/model/playhead.h"

@@ -1,7 +1,7 @@
 /* Gives the terminal back to the shell for a while. */
 #include "tui/keys/suspend.h"
 
-#include "tui/model/answer.h"
+#include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/speed.h"
 #include "tui/terminal/display.h"

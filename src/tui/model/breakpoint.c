@@ -7,10 +7,10 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/condition.h"
-#include "core/tell/words.h"
+#include "core/describe/compact.h"
 #include "core/trace/state.h"
 #include "runtime/session/engine.h"
-#include "tui/model/answer.h"
+#include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/speed.h"
 

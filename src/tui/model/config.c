@@ -9,7 +9,7 @@
 #include "core/base/text.h"
 #include "tui/model/limits.h"
 #include "tui/model/pace.h"
-#include "tui/model/small_file.h"
+#include "tui/model/xdg_file.h"
 #include "tui/themes.h"
 #include "tui/tui_options.h"
 

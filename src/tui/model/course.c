@@ -2,10 +2,10 @@
 #include "tui/model/course.h"
 
 #include "core/base/text.h"
-#include "core/scenario/player.h"
+#include "core/scenario/runner.h"
 #include "core/scenario/statement.h"
 #include "runtime/io/builtin.h"
-#include "tui/model/answer.h"
+#include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/lesson.h"
 #include "tui/model/next_run.h"

@@ -3,8 +3,8 @@
 
 #include "core/base/error.h"
 #include "core/base/time.h"
-#include "core/scenario/player.h"
-#include "tui/model/answer.h"
+#include "core/scenario/runner.h"
+#include "tui/model/status_message.h"
 #include "tui/model/playhead.h"
 #include "tui/subject_tui.h"
 

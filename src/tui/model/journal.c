@@ -8,7 +8,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/timers.h"
-#include "core/scenario/player.h"
+#include "core/scenario/runner.h"
 #include "core/trace/command.h"
 #include "core/trace/header.h"
 #include "core/trace/subject.h"

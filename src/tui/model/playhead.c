@@ -9,7 +9,7 @@
 #include "core/election/elect.h"
 #include "core/election/message.h"
 #include "core/election/reasons.h"
-#include "core/tell/view.h"
+#include "core/describe/view.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"

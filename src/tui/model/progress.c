@@ -17,9 +17,9 @@
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/output.h"
-#include "tui/model/answer.h"
+#include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/small_file.h"
+#include "tui/model/xdg_file.h"
 #include "tui/tui_options.h"
 
 enum { SCENARIOS_MAX = 96 };

@@ -13,10 +13,10 @@
 #include "runtime/session/engine.h"
 #include "runtime/session/history.h"
 #include "runtime/session/session.h"
-#include "tui/model/answer.h"
+#include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/pace.h"
-#include "tui/model/worlds.h"
+#include "tui/model/compare_mode.h"
 
 enum { SOON_US = 500000 }; /* see speed_update() */
 

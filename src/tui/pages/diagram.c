@@ -15,7 +15,7 @@
 #include "core/trace/state_fold.h"
 #include "core/trace/subject.h"
 #include "runtime/session/history.h"
-#include "tui/draw/look.h"
+#include "tui/draw/appearance.h"
 #include "tui/subject_tui.h"
 
 enum {

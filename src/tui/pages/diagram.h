@@ -14,7 +14,7 @@
 #include "core/trace/state.h"
 #include "runtime/session/history.h"
 #include "tui/draw/cells.h"
-#include "tui/draw/look.h"
+#include "tui/draw/appearance.h"
 
 enum { DIAGRAM_ITEMS_MAX = 2048, DIAGRAM_ROWS_MAX = CELLS_ROWS_MAX };
 

@@ -5,16 +5,16 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/tell/situation.h"
-#include "core/tell/words.h"
+#include "core/describe/situation.h"
+#include "core/describe/compact.h"
 #include "core/trace/leaders.h"
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "core/trace/summary.h"
 #include "core/trace/term.h"
-#include "tui/draw/look.h"
+#include "tui/draw/appearance.h"
 #include "tui/draw/style.h"
-#include "tui/pages/figure.h"
+#include "tui/pages/panel_format.h"
 #include "tui/pages/scene.h"
 
 /* Adds the lines that name all programs that are candidates.  Returns their style, or STYLE_WARN

@@ -8,10 +8,10 @@
 #include "tui/keys/suspend.h"
 #include "tui/model/course.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/past.h"
-#include "tui/model/worlds.h"
+#include "tui/model/playback.h"
+#include "tui/model/compare_mode.h"
 #include "tui/pages/menu_faults.h"
-#include "tui/pages/menu_library.h"
+#include "tui/pages/menu_examples.h"
 #include "tui/pages/save.h"
 #include "tui/widgets/key.h"
 

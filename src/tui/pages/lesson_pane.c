@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "core/base/text.h"
-#include "core/scenario/player.h"
+#include "core/scenario/runner.h"
 #include "core/scenario/scenario.h"
 #include "core/trace/event.h"
 #include "core/trace/subject.h"
@@ -18,7 +18,7 @@
 #include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/lesson.h"
-#include "tui/terminal/codes.h"
+#include "tui/terminal/keycodes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"

@@ -1,7 +1,7 @@
 /* The list of events. */
 #pragma once
 
-#include "core/tell/view.h"
+#include "core/describe/view.h"
 #include "tui/draw/cells.h"
 #include "tui/model/dashboard.h"
 

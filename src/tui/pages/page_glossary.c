@@ -5,8 +5,8 @@
 
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/judge/monitor.h"
-#include "core/judge/unjudged.h"
+#include "core/checker/monitor.h"
+#include "core/checker/unchecked.h"
 #include "core/scenario/condition.h"
 #include "core/scenario/statement.h"
 #include "core/scenario/subject_scenario.h"

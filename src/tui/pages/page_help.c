@@ -18,7 +18,7 @@
 #include "tui/keys/key_navigation.h"
 #include "tui/keys/key_time.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/past.h"
+#include "tui/model/playback.h"
 #include "tui/pages/pages.h"
 #include "tui/subject_tui.h"
 #include "tui/widgets/key.h"

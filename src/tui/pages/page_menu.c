@@ -10,7 +10,7 @@
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
 #include "tui/draw/style.h"
-#include "tui/model/answer.h"
+#include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/page_search.h"
 #include "tui/pages/pages.h"

@@ -14,7 +14,7 @@
 #include "tui/draw/draw.h"
 #include "tui/draw/style.h"
 #include "tui/keys/key_navigation.h"
-#include "tui/model/answer.h"
+#include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
 #include "tui/subject_tui.h"
 #include "tui/widgets/key.h"

@@ -3,7 +3,7 @@
 
 #include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
-#include "tui/terminal/codes.h"
+#include "tui/terminal/keycodes.h"
 #include "tui/widgets/input.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"

@@ -5,12 +5,12 @@
 #include <sys/stat.h>
 
 #include "core/base/node.h"
-#include "core/tell/view.h"
+#include "core/describe/view.h"
 #include "core/trace/cuts.h"
 #include "core/trace/state.h"
-#include "runtime/session/second_run.h"
+#include "runtime/session/comparison.h"
 #include "tui/draw/cells.h"
-#include "tui/draw/stage.h"
+#include "tui/draw/ring_layout.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/bars.h"
 #include "tui/subject_tui.h"

@@ -18,7 +18,7 @@
 #include "tui/pages/pages.h"
 #include "tui/pages/status.h"
 #include "tui/pages/timeline.h"
-#include "tui/terminal/codes.h"
+#include "tui/terminal/keycodes.h"
 #include "tui/terminal/display.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"

@@ -26,7 +26,7 @@
 #include "tui/draw/cells.h"
 #include "tui/draw/style.h"
 #include "tui/draw/theme.h"
-#include "tui/terminal/codes.h"
+#include "tui/terminal/keycodes.h"
 #include "tui/terminal/keyboard.h"
 #include "tui/terminal/output_queue.h"
 #include "tui/terminal/signal_pipe.h"

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 #include "core/base/macros.h"
-#include "tui/terminal/codes.h"
+#include "tui/terminal/keycodes.h"
 
 enum {
     ESCAPE_DELAY_MS = 25, /* the default of 1000 is far too long for a lone Esc */

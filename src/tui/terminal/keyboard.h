@@ -1,7 +1,7 @@
 /* Keys and the mouse, as curses decodes them from stdin. */
 #pragma once
 
-#include "tui/terminal/codes.h"
+#include "tui/terminal/keycodes.h"
 
 /* Makes curses report keys, clicks, the wheel and pastes at once and without blocking.  Call it
  * once curses has a screen.  Curses then writes what switches keypad and mouse on. */

@@ -2,7 +2,7 @@
 #include "tui/widgets/input.h"
 
 #include "tui/model/dashboard.h"
-#include "tui/terminal/codes.h"
+#include "tui/terminal/keycodes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/line.h"
 #include "tui/widgets/page.h"

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "core/base/require.h"
-#include "tui/model/answer.h"
+#include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
-#include "tui/terminal/codes.h"
+#include "tui/terminal/keycodes.h"
 
 int key_codes(const struct key *key, int out[KEY_CODES_MAX]) {
     const char *const names[] = { key->label, key->also };

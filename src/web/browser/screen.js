@@ -3,7 +3,7 @@
 // A cell is a whole number of the device's pixels wide and high, so lines meet in every font.
 
 const BOLD = 1, DIM = 2, REVERSE = 4, UNDERLINE = 8; // tui/draw/theme.h
-const STROKE_WIDTH = 9, STROKE_HEIGHT = 19; // the cell of tui/draw/picture.c
+const STROKE_WIDTH = 9, STROKE_HEIGHT = 19; // the cell of tui/draw/screenshot.c
 const DIM_ALPHA = 0.7;
 const WIDTH_EM = 0.59, HEIGHT_EM = 1.22; // of a cell
 // Columns and rows: for all of the main page, and for a ring at all.

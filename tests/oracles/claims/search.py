@@ -12,7 +12,7 @@ from sentences import require
 from situations import SITUATIONS
 
 SEEDS = 4
-TABLE = (Path(__file__).resolve().parents[3] / "src/bench/faults/sometimes.h").read_text("utf-8")
+TABLE = (Path(__file__).resolve().parents[3] / "src/harness/random_faults/sometimes.h").read_text("utf-8")
 
 
 def draw_options(draw, seed):

@@ -1,9 +1,9 @@
 /* slow: a search without reductions. */
 /* Three searches must give the same answer: the model checker with all reductions, the same with
- * `--set reduction=no`, and the plain search of lib_plain.c.  An answer is the verdict and, where
- * all holds, the set of decisions and the longest recovery.  They are asked about chosen rings and
- * about random broken elections.  Larger rings are tried by random walks of the plain model:
- * the model checker must be able to go through the same decisions, tick by tick.
+ * `--set reduction=no`, and the plain search of lib_reference.c.  An answer is the verdict and,
+ * where all holds, the set of decisions and the longest recovery.  They are asked about chosen
+ * rings and about random broken elections.  Larger rings are tried by random walks of the plain
+ * model: the model checker must be able to go through the same decisions, tick by tick.
  *
  *     agree                       a sample; ALL=1: more
  *     agree '-n 2 --set pauses=1'     this ring, in the options of the model checker, with all
@@ -19,12 +19,12 @@
 #include <string.h>
 
 #include "unit/all_subjects.h"
-#include "bench/explore/config.h"
-#include "bench/explore/explore_state.h"
-#include "bench/explore/moves.h"
-#include "bench/explore/pack.h"
-#include "bench/explore/search.h"
-#include "bench/explore/search_election.h"
+#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_state.h"
+#include "harness/model_checker/moves.h"
+#include "harness/model_checker/pack.h"
+#include "harness/model_checker/search.h"
+#include "harness/model_checker/search_election.h"
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/require.h"
@@ -34,12 +34,12 @@
 #include "core/election/elect.h"
 #include "core/election/message.h"
 #include "core/election/timers.h"
-#include "core/ring/node_clock.h"
+#include "core/network/node_clock.h"
 #include "core/trace/property.h"
 #include "core/trace/subject.h"
 #include "runtime/session/subject_builtin.h"
 
-#include "lib_plain.h"
+#include "lib_reference.h"
 #include "lib_rings.h"
 
 /* Besides these, two nodes with every fault and every pair of faults, at any step and between

@@ -1,4 +1,4 @@
-/* Decisions and sets of them, for both searches: see lib_plain.h. */
+/* Decisions and sets of them, for both searches: see lib_reference.h. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,7 +8,7 @@
 #include "core/election/config.h"
 #include "core/election/elect.h"
 
-#include "lib_plain.h"
+#include "lib_reference.h"
 
 static int compare_decisions(const void *a, const void *b) {
     return memcmp(a, b, sizeof(struct decision));

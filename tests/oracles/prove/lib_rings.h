@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "bench/explore/config.h"
+#include "harness/model_checker/config.h"
 #include "core/base/rng.h"
 #include "core/base/text.h"
 

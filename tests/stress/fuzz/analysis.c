@@ -1,6 +1,6 @@
 /* Any bytes as the logs of up to four members: whatever they say, in
  * whatever order and by whatever clocks, the analysis keeps the promises of
- * logs/analyse/findings.h.
+ * logs/analysis/findings.h.
  *
  * The first byte chooses the settings.  Each three that follow are a line: who writes it, of whom
  * and in which term; what it means; and how much later it comes, or how the writer's clock jumps.
@@ -11,13 +11,13 @@
 #include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/base/time.h"
-#include "logs/analyse/analysis.h"
-#include "logs/analyse/findings.h"
+#include "logs/analysis/analysis.h"
+#include "logs/analysis/findings.h"
 #include "logs/read/input.h"
 #include "logs/read/reader.h"
 #include "logs/read/rules.h"
-#include "logs/report/account.h"
-#include "logs/report/account_json.h"
+#include "logs/report/log_report.h"
+#include "logs/report/log_report_json.h"
 #include "report/document.h"
 #include "report/terminal.h"
 #include "report/timeline.h"

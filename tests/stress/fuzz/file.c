@@ -11,7 +11,7 @@
 #include "cli/parse.h"
 #include "cli/subcommands.h"
 #include "core/base/error.h"
-#include "runtime/io/trace_or_logs.h"
+#include "runtime/io/file_type.h"
 
 #include "stress/fuzz/fuzz.h"
 

@@ -14,7 +14,7 @@
 #include "core/base/require.h"
 #include "report/document.h"
 #include "report/files.h"
-#include "runtime/io/trace_or_logs.h"
+#include "runtime/io/file_type.h"
 
 #include "stress/fuzz/fuzz.h"
 

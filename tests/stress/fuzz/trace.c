@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "unit/all_subjects.h"
-#include "cli/full/explain_story.h"
+#include "cli/full/explain_incident.h"
 #include "core/base/error.h"
 #include "core/base/text.h"
-#include "core/judge/monitor.h"
+#include "core/checker/monitor.h"
 #include "core/trace/header.h"
 #include "core/trace/jsonl.h"
 #include "report/run_record.h"

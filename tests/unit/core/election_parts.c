@@ -6,7 +6,7 @@
 #include "core/base/rng.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/active.h"
+#include "core/election/membership.h"
 #include "core/election/elect.h"
 #include "core/election/leader_write.h"
 #include "core/election/protocol.h"
@@ -14,7 +14,7 @@
 #include "core/election/rules.h"
 #include "core/election/timers.h"
 
-#include "unit/election_rig.h"
+#include "unit/election_fixture.h"
 
 /* ---- the active list: changes are 200 apart, and a node joins 430 after its revival ---- */
 

@@ -8,7 +8,7 @@
 #include "core/election/reasons.h"
 #include "core/election/rules.h"
 
-#include "unit/election_rig.h"
+#include "unit/election_fixture.h"
 
 TEST(rule_0_a_node_that_ever_voted_is_bound_for_p_after_a_restart) {
     ring_of(3, QUORUM_MAJORITY);

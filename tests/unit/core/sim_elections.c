@@ -13,10 +13,10 @@
 #include "core/election/reasons.h"
 #include "core/election/rules.h"
 #include "core/election/timers.h"
-#include "core/judge/judge_safety.h"
-#include "core/judge/violations.h"
-#include "core/ring/node_clock.h"
-#include "core/ring/ring.h"
+#include "core/checker/safety_checker.h"
+#include "core/checker/violations.h"
+#include "core/network/node_clock.h"
+#include "core/network/network.h"
 #include "core/sim/sim.h"
 #include "core/trace/cuts.h"
 #include "core/trace/event.h"
@@ -24,7 +24,7 @@
 #include "core/trace/state.h"
 #include "runtime/session/subject_builtin.h"
 
-#include "unit/sim_rig.h"
+#include "unit/sim_fixture.h"
 
 static struct rng chance;
 static const struct timers *const timers = &sim.ring.config.timers;

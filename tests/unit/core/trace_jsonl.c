@@ -8,7 +8,7 @@
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"
 #include "core/election/rules.h"
-#include "core/tell/event_words.h"
+#include "core/describe/event_text.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"

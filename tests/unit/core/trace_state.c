@@ -13,7 +13,7 @@
 #include "core/trace/state_faults.h"
 #include "core/trace/state_fold.h"
 
-#include "unit/trace_rig.h"
+#include "unit/trace_fixture.h"
 
 static struct state ring;
 

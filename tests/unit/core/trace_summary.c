@@ -10,7 +10,7 @@
 #include "core/trace/state.h"
 
 #include "unit/test.h"
-#include "unit/trace_rig.h"
+#include "unit/trace_fixture.h"
 
 static struct state cluster;
 static struct summary_intervals intervals;

@@ -16,7 +16,7 @@
 #include "logs/read/slice.h"
 #include "logs/read/stems.h"
 
-#include "unit/logs_reading.h"
+#include "unit/logs_fixture.h"
 
 /* ---- order ---- */
 

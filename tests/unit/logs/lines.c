@@ -9,7 +9,7 @@
 #include "logs/read/reader.h"
 #include "logs/read/rules.h"
 
-#include "unit/logs_reading.h"
+#include "unit/logs_fixture.h"
 
 /* ---- time stamps ---- */
 

@@ -5,7 +5,7 @@
 #include "logs/read/input.h"
 #include "logs/read/secrets.h"
 
-#include "unit/logs_reading.h"
+#include "unit/logs_fixture.h"
 
 /* In the lines of these tests, ` stands for a double quote and ^ for a backslash. */
 static void replace(char *line, const char *from, const char *to) {

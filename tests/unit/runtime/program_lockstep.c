@@ -1,13 +1,13 @@
 /* Programs in virtual time repeat themselves byte for byte: for the same seed, in processes that
  * are reused, and when a recording drives them.  One that does not is reported.  At the end: what
  * `test --only model -- PROGRAM` relies on. */
-#include "bench/check/cache.h"
+#include "harness/program_model/cache.h"
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "bench/check/model.h" /* struct explorer */
-#include "bench/check/program_check.h"
-#include "bench/explore/search.h"
+#include "harness/program_model/model.h" /* struct explorer */
+#include "harness/program_model/program_check.h"
+#include "harness/model_checker/search.h"
 #include "core/sim/sim.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
@@ -18,7 +18,7 @@
 #include "runtime/program/pool.h"
 #include "runtime/session/subject_program.h"
 
-#include "unit/program_shell.h"
+#include "unit/program_fixture.h"
 
 enum { A, NODES = 3, EVENTS_MAX = 4000, MS = 1000 };
 

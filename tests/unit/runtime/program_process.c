@@ -8,7 +8,7 @@
 #include "runtime/program/process.h"
 #include "runtime/threads/sys.h"
 
-#include "unit/program_shell.h"
+#include "unit/program_fixture.h"
 
 enum { TIMEOUT_MS = 30000 };
 

@@ -3,18 +3,18 @@
 #include <stdlib.h>
 #include <sys/resource.h>
 
-#include "bench/check/program_check.h"
-#include "bench/explore/search.h"
+#include "harness/program_model/program_check.h"
+#include "harness/model_checker/search.h"
 #include "core/base/error.h"
 #include "core/sim/sim.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
-#include "runtime/program/answer.h"
+#include "runtime/program/response.h"
 #include "runtime/program/lockstep.h"
 #include "runtime/program/process.h"
 #include "runtime/threads/sys.h"
 
-#include "unit/program_shell.h"
+#include "unit/program_fixture.h"
 
 #define SPIN "while :; do :; done"
 #define READY "send ringleader state; "

@@ -1,13 +1,13 @@
 /* How a run is set up, started and read back for a subject of which only the table is known. */
 #include <stdlib.h>
 
-#include "cli/subject_left_out.h"
+#include "cli/subject_unavailable.h"
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/judge/verdict.h"
+#include "core/checker/verdict.h"
 #include "core/scenario/setting.h"
 #include "core/scenario/subject_scenario.h"
 #include "core/scenario/subject_settings.h"
@@ -18,7 +18,7 @@
 #include "core/trace/subject.h"
 #include "core/trace/subject_trace.h"
 #include "runtime/session/engine.h"
-#include "runtime/session/second_run.h"
+#include "runtime/session/comparison.h"
 #include "runtime/session/session.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_builtin.h"

@@ -5,7 +5,7 @@
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/tell/view.h"
+#include "core/describe/view.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/state.h"

@@ -14,7 +14,7 @@
 #include "core/trace/event.h"
 #include "runtime/threads/sys.h"
 
-#include "unit/threads_watch.h"
+#include "unit/threads_fixture.h"
 
 AFTER_EACH_TEST {
     finish();

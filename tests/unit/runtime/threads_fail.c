@@ -15,7 +15,7 @@
 #include "runtime/threads/cluster.h"
 #include "runtime/threads/node_threads.h"
 
-#include "unit/threads_watch.h"
+#include "unit/threads_fixture.h"
 
 /* tests/tests.mk lets the linker wrap these calls.  The one that counts down to 0 fails. */
 static atomic_int countdown;

@@ -13,7 +13,7 @@
 #include "runtime/threads/pacer.h"
 #include "runtime/threads/sys.h"
 
-#include "unit/threads_watch.h"
+#include "unit/threads_fixture.h"
 
 #define HOUR_NS (3600 * NS_PER_S)
 #define ORIGIN_NS NS_PER_S

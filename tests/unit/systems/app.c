@@ -3,9 +3,9 @@
  * The application is simulated: `load` says when its next successes come. */
 #include "core/base/error.h"
 #include "core/base/macros.h"
-#include "core/judge/monitor.h"
-#include "core/judge/verdict.h"
-#include "core/ring/make_event.h"
+#include "core/checker/monitor.h"
+#include "core/checker/verdict.h"
+#include "core/network/make_event.h"
 #include "core/trace/summary.h"
 #include "systems/subject/report/app_report.h"
 #include "systems/subject/subjects.h"

@@ -3,9 +3,9 @@
 
 #include "core/base/error.h"
 #include "core/base/macros.h"
-#include "core/judge/monitor.h"
-#include "core/judge/verdict.h"
-#include "core/ring/make_event.h"
+#include "core/checker/monitor.h"
+#include "core/checker/verdict.h"
+#include "core/network/make_event.h"
 #include "core/scenario/statement.h"
 #include "systems/subject/subjects.h"
 #include "systems/subject/trace/events.h"

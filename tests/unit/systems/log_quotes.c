@@ -3,7 +3,7 @@
 
 #include "core/base/error.h"
 #include "core/base/hash.h"
-#include "core/ring/make_event.h"
+#include "core/network/make_event.h"
 #include "core/scenario/statement.h"
 #include "core/trace/state_fold.h"
 #include "report/subject_report.h"

@@ -4,12 +4,12 @@
 #include <string.h>
 
 #include "core/base/time.h"
-#include "core/ring/make_event.h"
+#include "core/network/make_event.h"
 #include "report/document.h"
 #include "report/plot.h"
 #include "report/plot_svg.h"
 #include "report/plot_text.h"
-#include "report/repeat.h"
+#include "report/reproduce.h"
 #include "report/run_record.h"
 #include "report/timeline.h"
 #include "systems/subject/subjects.h"

@@ -11,9 +11,9 @@
  */
 #include "core/base/macros.h"
 #include "core/base/rng.h"
-#include "core/judge/monitor.h"
-#include "core/tell/story.h"
-#include "core/tell/story_words.h"
+#include "core/checker/monitor.h"
+#include "core/describe/incident.h"
+#include "core/describe/incident_text.h"
 #include "core/trace/summary.h"
 #include "core/trace/term.h"
 #include "systems/subject/subjects.h"

@@ -8,10 +8,10 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/quorum.h"
-#include "core/ring/ring.h"
+#include "core/network/network.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/setting.h"
-#include "core/tell/view.h"
+#include "core/describe/view.h"
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
 #include "core/trace/event.h"
@@ -22,10 +22,10 @@
 #include "runtime/threads/cluster.h"
 #include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/past.h"
-#include "tui/terminal/codes.h"
+#include "tui/model/playback.h"
+#include "tui/terminal/keycodes.h"
 
-#include "unit/tui_driver.h"
+#include "unit/tui_fixture.h"
 
 /* The scenario as it would be saved now; it lasts until the next call. */
 static const char *written(void) {

@@ -14,7 +14,7 @@
 #include "tui/model/next_run.h"
 #include "tui/tui_options.h"
 
-#include "unit/sim_rig.h"
+#include "unit/sim_fixture.h"
 
 enum { KILLS_PER_RUN = 10 };
 

@@ -13,12 +13,12 @@
 #include "tui/pages/page_prompt.h"
 #include "tui/pages/pages.h"
 #include "tui/script.h"
-#include "tui/terminal/codes.h"
+#include "tui/terminal/keycodes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
 
-#include "unit/tui_driver.h"
+#include "unit/tui_fixture.h"
 
 static struct cells before;
 

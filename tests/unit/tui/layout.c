@@ -5,7 +5,7 @@
 #include "core/base/text.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/layout.h"
-#include "tui/draw/stage.h"
+#include "tui/draw/ring_layout.h"
 #include "tui/pages/panel_lines.h"
 
 #include "unit/test.h"

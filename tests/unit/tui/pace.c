@@ -21,11 +21,11 @@
 #include "runtime/session/subject_builtin.h"
 #include "runtime/session/subject_program.h"
 #include "runtime/threads/sys.h"
-#include "tui/model/intake.h"
+#include "tui/model/ingest.h"
 #include "tui/model/pace.h"
 #include "tui/model/speed.h"
 
-#include "unit/tui_driver.h"
+#include "unit/tui_fixture.h"
 
 static struct sim sim;
 static struct event events[20000];

@@ -10,7 +10,7 @@
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"
 #include "core/election/timers.h"
-#include "core/tell/view.h"
+#include "core/describe/view.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"

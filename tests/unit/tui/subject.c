@@ -8,7 +8,7 @@
 #include "tui/pages/panel_lines.h"
 #include "tui/subject_tui.h"
 
-#include "unit/tui_driver.h"
+#include "unit/tui_fixture.h"
 
 /* Opens the built-in election under another name, and with this part. */
 static void open_toy(const struct subject_tui *tui) {

@@ -13,10 +13,10 @@ enum survey_scope {
     FOR_REPLICAS, /* a service whose store has several nodes */
 };
 
-/* The order of a row's steps; see bench/survey/survey_row.c. */
+/* The order of a row's steps; see harness/survey/survey_row.c. */
 enum survey_course {
     COURSE_LASTING,   /* the repair, if there is any, follows the failover */
-    COURSE_EACH_LINK, /* likewise, with a row for each link of bench/survey/survey_links.h */
+    COURSE_EACH_LINK, /* likewise, with a row for each link of harness/survey/survey_links.h */
     COURSE_RESTART,   /* the repair follows as soon as the targets have stopped */
     COURSE_NO_FAULT,  /* likewise, after a long baseline */
     COURSE_ROLLING,   /* likewise for each node in turn, with a recovery after each */

@@ -14,8 +14,8 @@
 #include "core/trace/header.h"
 #include "core/trace/state.h"
 #include "systems/subject/trace/events.h"
-#include "systems/subject/trace/job_excuses.h"
-#include "systems/subject/trace/job_stamp.h"
+#include "systems/subject/trace/job_exemptions.h"
+#include "systems/subject/trace/job_timestamp.h"
 #include "systems/subject/trace/work.h"
 
 enum {

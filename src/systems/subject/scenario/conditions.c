@@ -11,7 +11,7 @@
 #include "core/trace/header.h"
 #include "core/trace/property.h"
 #include "core/trace/state.h"
-#include "systems/subject/judge/properties.h"
+#include "systems/subject/checker/properties.h"
 #include "systems/subject/scenario/steady.h"
 #include "systems/subject/scenario/watch.h"
 #include "systems/subject/scenario/workload.h"

@@ -19,7 +19,7 @@
 #include "core/trace/kinds.h"
 #include "core/trace/node_names.h"
 #include "systems/subject/session/settings.h"
-#include "systems/subject/session/system_file.h"
+#include "systems/subject/session/adapter_file.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/configuration.h"
 

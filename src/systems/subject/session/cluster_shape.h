@@ -5,7 +5,7 @@
 #include "core/base/error.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
-#include "systems/subject/session/system_file.h"
+#include "systems/subject/session/adapter_file.h"
 #include "systems/subject/trace/setup.h"
 
 /* Sets the numbers in setup->assignment to those that the files of --config describe.  ERR_USAGE.

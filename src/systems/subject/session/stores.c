@@ -16,7 +16,7 @@
 #include "runtime/session/programs.h"
 #include "systems/adapters.h"
 #include "systems/subject/session/system_access.h"
-#include "systems/subject/session/system_file.h"
+#include "systems/subject/session/adapter_file.h"
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/setup.h"

@@ -6,7 +6,7 @@
 #include "core/base/text.h"
 #include "core/trace/header.h"
 #include "systems/node/config.h"
-#include "systems/subject/session/system_file.h"
+#include "systems/subject/session/adapter_file.h"
 
 /* Fills in `store_name` and `variables` of *out.  ERR_USAGE: the variables are too long. */
 enum err system_access_configure(const struct system_file *file, const struct trace_header *header,

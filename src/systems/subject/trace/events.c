@@ -5,7 +5,7 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
-#include "core/ring/make_event.h"
+#include "core/network/make_event.h"
 #include "core/trace/event.h"
 #include "core/trace/fields.h"
 #include "systems/subject/trace/action.h"

@@ -5,7 +5,7 @@
 
 #include "core/trace/command.h"
 #include "runtime/io/builtin.h"
-#include "tui/draw/look.h"
+#include "tui/draw/appearance.h"
 #include "tui/pages/menu_faults.h"
 #include "tui/subject_tui.h"
 

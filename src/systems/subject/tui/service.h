@@ -1,7 +1,7 @@
 /* What the dashboard shows of a service. */
 #pragma once
 
-#include "core/tell/view.h"
+#include "core/describe/view.h"
 #include "tui/pages/bars.h"
 #include "tui/subject_tui.h"
 

@@ -6,7 +6,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/tell/view.h"
+#include "core/describe/view.h"
 #include "core/trace/availability.h"
 #include "core/trace/failovers.h"
 #include "core/trace/header.h"
@@ -26,7 +26,7 @@
 #include "tui/draw/style.h"
 #include "tui/pages/bars.h"
 #include "tui/pages/panel_lines.h"
-#include "tui/pages/figure.h"
+#include "tui/pages/panel_format.h"
 #include "tui/subject_tui.h"
 
 /* That no write is acknowledged comes before who leads, unless several do. */

@@ -1,0 +1,113 @@
+/* An event is judged only after the violations that follow it have been read. */
+#include "campaign/recheck.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/election/message.h"
+#include "core/checker/monitor.h"
+#include "core/checker/violations.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "runtime/io/lines.h"
+#include "runtime/session/trace_source.h"
+#include "runtime/threads/cluster.h"
+
+static void expect_violation(struct monitor *monitor, const struct event *violation,
+                             const struct event *cause) {
+    if (violation->property == PROPERTY_N1 && cause->kind == EVENT_ERROR && cause->ended)
+        monitor->may_end = set_with(monitor->may_end, cause->node);
+    else
+        monitor->expected |= UINT32_C(1) << violation->property;
+}
+
+/* A livelock shows only on the graph of all states, so the model checker is believed. */
+static void adopt_livelock(struct monitor *monitor, const struct event *event) {
+    if (event->kind != EVENT_VIOLATION || monitor->header.engine != ENGINE_CHECK)
+        return;
+
+    struct violation livelock = { .property = (enum property)event->property, .t_us = event->t_us };
+    memcpy(livelock.detail, event->detail, sizeof livelock.detail);
+    if (property_is_liveness(livelock.property) && monitor->state.broken[livelock.property] == 0)
+        monitor_violation(monitor, &livelock);
+}
+
+/* Judges *next, and replaces it by the event after its violations.  Returns as trace_source_next().
+ */
+static enum engine_answer judge_next(struct rejudge *self, struct event *next, enum err *err,
+                                     struct err_info *info) {
+    const struct event event = *next;
+    struct event last;
+    uint64_t last_line;
+    enum engine_answer answer;
+
+    self->line = self->source->lines.line_no;
+    do {
+        last = *next;
+        last_line = self->source->lines.line_no;
+        self->events++;
+        if (last.kind == EVENT_VIOLATION && last.expected)
+            expect_violation(self->monitor, &last, &event);
+        answer = trace_source_next(self->source, next, err, info);
+    } while (answer == ENGINE_EVENT && next->kind == EVENT_VIOLATION);
+
+    if (event.kind != EVENT_VIOLATION)
+        monitor_event(self->monitor, &event);
+
+    /* No event is the cause of a deadline that has passed. */
+    self->line = last_line;
+    (void)monitor_time(self->monitor, last.t_us);
+    adopt_livelock(self->monitor, &last);
+    return answer;
+}
+
+/* Violations and the exit code are not compared: they depend on options and on signals. */
+static enum err check_counts(const struct trace_source *source, const struct trace_verdict *counted,
+                             struct err_info *info) {
+    const struct trace_verdict *stated = &source->verdict;
+    const struct {
+        const char *what;
+        uint64_t stated, counted;
+    } counts[] = {
+        { "events", stated->events, counted->events },
+        { "elections", stated->elections, counted->elections },
+        { "expectations met", stated->expectations_met, counted->expectations_met },
+        { "expectations failed", stated->expectations_failed, counted->expectations_failed },
+#define X(symbol, name)                                                                            \
+    { name " messages", stated->messages[MESSAGE_##symbol], counted->messages[MESSAGE_##symbol] },
+        MESSAGE_KINDS(X)
+#undef X
+    };
+
+    for (size_t i = 0; i < COUNT_OF(counts); i++) {
+        if (counts[i].stated == counts[i].counted)
+            continue;
+
+        err_info_describe(info, "the verdict counts %" PRIu64 " %s, but the trace has %" PRIu64,
+                          counts[i].stated, counts[i].what, counts[i].counted);
+        return lines_refuse(&source->lines, 1, info->text, info);
+    }
+
+    return ERR_NONE;
+}
+
+enum err rejudge_all(struct rejudge *self, struct err_info *info) {
+    struct event event;
+    enum err err;
+    enum engine_answer answer = trace_source_next(self->source, &event, &err, info);
+    while (answer == ENGINE_EVENT)
+        answer = judge_next(self, &event, &err, info);
+
+    if (self->source->verdict.end_us > self->source->t_us)
+        (void)monitor_time(self->monitor, self->source->verdict.end_us);
+
+    struct trace_verdict *counts = &self->monitor->verdict;
+    counts->events = self->events;
+    counts->is_cut_short = self->source->verdict.is_cut_short;
+    counts->expectations_unreached = self->source->verdict.expectations_unreached;
+    return err == ERR_NONE ? check_counts(self->source, counts, info) : err;
+}

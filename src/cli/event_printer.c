@@ -1,0 +1,266 @@
+/* Tells a run as lines of text, mostly as what the nodes would say: Node A: "I am the leader!".  It
+ * remembers who leads, who is a candidate and whom each node follows, so that only changes are
+ * told. */
+#include "cli/event_printer.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
+#include "core/describe/event_text.h"
+#include "core/describe/subject_describe.h"
+#include "core/describe/compact.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/kinds.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
+#include "core/trace/subject.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/session/history.h"
+
+static const char *scenario_name(const struct trace_header *header) {
+    return header->scenario[0] != '\0' ? header->scenario : "no scenario";
+}
+
+/* Prints how a run of programs is set up. */
+static void narrate_programs_header(FILE *out, const struct trace_header *header) {
+    const struct elect_config *elect = &header->elect;
+    print(out, "%s: %d nodes, ", scenario_name(header), elect->nodes);
+    if (header->programs.command[0] != '\0')
+        print(out, "each `%s`, ", header->programs.command);
+    print(out, "engine %s, seed %" PRIu64 ", hop %s\n", engine_name(header->engine), header->seed,
+          short_duration(elect->timers.hop_us).data);
+
+    if (!set_is_empty(header->programs.voters))
+        print(out, "voters: %s\n", short_names(header->programs.voters).data);
+
+    struct text kinds = text_local(200);
+    kinds_describe(&header->programs.kinds, &kinds);
+    if (kinds.length > 0)
+        print(out, "%s\n", kinds.data);
+}
+
+/* Prints how a run of the built-in election is set up: its nodes, quorum, seed and timers, and
+ * the rules that are broken on purpose. */
+static void narrate_election_header(FILE *out, const struct trace_header *header) {
+    const struct elect_config *elect = &header->elect;
+    const struct timers *timers = &elect->timers;
+    const char *meaning = elect->policy == QUORUM_ACTIVE ? " (a majority of the live nodes)" : "";
+    print(out, "%s: %d nodes, quorum %s%s, engine %s, seed %" PRIu64 "\n", scenario_name(header),
+          elect->nodes, quorum_table[elect->policy].name, meaning, engine_name(header->engine),
+          header->seed);
+    print(out,
+          "heartbeat %s, lease %s, vote timeout %s, pre-vote interval %s, hop %s, hop timeout %s\n",
+          short_time(timers->heartbeat_us).data, short_time(timers->lease_us).data,
+          short_time(timers->vote_timeout_us).data, short_time(timers->pre_vote_interval_us).data,
+          short_time(timers->hop_us).data, short_time(timers->hop_timeout_us).data);
+
+    for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
+        if (rule_broken(elect->broken, rule))
+            print(out, "broken on purpose: %s (%s)\n", rule_table[rule].name,
+                  rule_table[rule].change);
+    }
+}
+
+static void narrate_header(FILE *out, const struct trace_header *header) {
+    const struct subject_tell *tell = subject_tell_of(header->subject);
+    struct text headline = text_local(2 * PROGRAM_BYTES), remark = text_local(2 * PROGRAM_BYTES);
+    if (tell->narrate_setup != NULL)
+        tell->narrate_setup(header, &headline, &remark);
+
+    if (headline.length > 0)
+        print(out, "%s: %s\n", scenario_name(header), headline.data);
+    else if (header->subject->has_known_rules)
+        narrate_election_header(out, header);
+    else
+        narrate_programs_header(out, header);
+
+    if (remark.length > 0)
+        print(out, "%s\n", remark.data);
+}
+
+static void print_line(struct narration_sink *sink, int64_t t_us, const char *line) {
+    const struct narrator *self = (const struct narrator *)sink;
+    print(self->out, "%10s  %s\n", words_moment(t_us).data, line);
+}
+
+void narrator_begin(struct narrator *self, FILE *out, enum narration level,
+                    const struct trace_header *header) {
+    *self = (struct narrator){
+        .sink = { .put_line = print_line, .is_verbose = level == NARRATE_VERBOSE },
+        .out = out,
+        .level = level,
+        .header = header,
+    };
+    memset(self->named, NODE_NONE, sizeof self->named);
+    state_init(&self->state, header);
+    if (level <= NARRATE_QUIET)
+        return;
+
+    narrate_header(out, header);
+    fflush(out);
+}
+
+/* Returns how many of a leader's writes share one line, so that a line comes about once a second.
+ */
+static int64_t writes_per_line(const struct timers *timers) {
+    const int64_t interval_us = time_max(timers->leader_write_us, 1);
+    return time_max((US_PER_S + interval_us / 2) / interval_us, 1);
+}
+
+/* Returns whether an event is too ordinary to be printed without --verbose. */
+static bool is_routine(const struct event *event, const struct timers *timers) {
+    const enum event_kind kind = event->kind;
+    if (kind == EVENT_LEADER_WRITE)
+        return (event->write_number - 1) % writes_per_line(timers) != 0;
+    if (kind == EVENT_ERROR)
+        return true; /* its violation is printed */
+    if (kind == EVENT_COMMAND &&
+        (command_is_note(&event->command, NOTE_TIME) || command_has(&event->command, IS_IMPLICIT)))
+        return true;
+    if (kind == EVENT_RELEASE || kind == EVENT_STORE)
+        return true;
+
+    /* Leases pass, since event_quote() tells a new one from a renewal. */
+    return kind != EVENT_LEASE && history_kind(event) != HISTORY_TURNS;
+}
+
+/* Writes a command.  One that revives or resumes nodes names only those that it affects, if there
+ * are any: `revive all` does nothing to a node that runs. */
+static void describe_command(const struct narrator *self, struct command command,
+                             struct text *out) {
+    struct node_set affected = SET_EMPTY;
+    if (command.kind == COMMAND_REVIVE)
+        affected = set_and(command.who, state_revivable(&self->state));
+    if (command.kind == COMMAND_RESUME)
+        affected = set_and(command.who, state_resumable(&self->state));
+    if (!set_is_empty(affected))
+        command.who = affected;
+
+    text_add(out, "--- ");
+    command_describe(&command, out);
+}
+
+/* Would the event's node only repeat itself, or say what goes without saying? */
+static bool is_old_news(const struct narrator *self, const struct event *event) {
+    if (event->node >= NODES_MAX)
+        return false;
+
+    const bool is_candidate = self->is_candidate[event->node];
+    if (event->kind == EVENT_PRE_VOTE)
+        return is_candidate && self->level != NARRATE_VERBOSE;
+    if (event->kind != EVENT_ROLE)
+        return event->kind == EVENT_FOLLOW; /* see tell_choice() */
+    if (text_equal(event->role_name, "follower"))
+        return !is_candidate && !self->state.node[event->node].led;
+    return self->header->subject->is_polled && text_equal(event->role_name, ROLE_NAME_STARTING);
+}
+
+/* A candidacy in the built-in election begins with its pre-vote. */
+static void note_candidacy(struct narrator *self, const struct event *event) {
+    const enum event_kind kind = event->kind;
+    if (event->node >= NODES_MAX)
+        return;
+
+    if (kind == EVENT_PRE_VOTE)
+        self->is_candidate[event->node] = true;
+    else if (kind == EVENT_ROLE && self->header->subject->reports_roles)
+        self->is_candidate[event->node] = event->role == ROLE_CANDIDATE;
+    else if (kind == EVENT_START || kind == EVENT_STOP || kind == EVENT_LEASE ||
+             kind == EVENT_FOLLOW)
+        self->is_candidate[event->node] = false;
+}
+
+static void print_quote(const struct narrator *self, int64_t t_us, uint8_t node,
+                        const char *quote) {
+    print(self->out, "%10s  Node %s: \"%s\"\n", words_moment(t_us).data, node_name(node), quote);
+}
+
+static void print_event(struct narrator *self, const struct event *event) {
+    struct text words = text_local(1000);
+    if (event_quote(event, &self->state, &words)) {
+        if (words.length > 0)
+            print_quote(self, event->t_us, event->node, words.data);
+        return;
+    }
+
+    if (event->kind == EVENT_EXPECT)
+        text_add(&words, event->met ? "ok      " : "FAILED  ");
+    if (event->kind == EVENT_COMMAND)
+        describe_command(self, event->command, &words);
+    else
+        event_describe(event, &self->header->elect, &words);
+
+    if (words.length > 0)
+        print_line(&self->sink, event->t_us, words.data);
+}
+
+/* Prints the event, which the state does not have yet, if the level of narration asks for it. */
+static void tell_event(struct narrator *self, const struct event *event) {
+    const struct subject_tell *tell = subject_tell_of(self->header->subject);
+    const bool failed =
+        event->kind == EVENT_VIOLATION || (event->kind == EVENT_EXPECT && !event->met);
+    if (self->level == NARRATE_QUIET && !failed)
+        return;
+    if (self->level != NARRATE_QUIET && tell->narrate_event != NULL &&
+        tell->narrate_event(&self->sink, &self->state, event))
+        return;
+    if (self->level != NARRATE_VERBOSE && is_routine(event, &self->header->elect.timers))
+        return;
+
+    if (!is_old_news(self, event))
+        print_event(self, event);
+    note_candidacy(self, event);
+}
+
+/* Lets a node that has just acknowledged another say so, if it cannot call it the leader yet. */
+static void tell_choice(const struct narrator *self, const struct event *follow) {
+    const struct state *state = &self->state;
+    if (follow->leader == NODE_NONE || follow->leader == follow->node ||
+        state_named_leader(state, follow->node, follow->t_us) != NODE_NONE)
+        return;
+
+    const bool votes = state->subject->has_vote_timeout && state->elect.policy != QUORUM_NONE;
+    print_quote(self, follow->t_us, follow->node,
+                text_temp(votes ? "I vote for %s." : "I follow %s.", node_name(follow->leader)));
+}
+
+/* Lets each node that is awake name its leader, if that is news. */
+static void tell_leaders(struct narrator *self, int64_t now_us) {
+    for (uint8_t node = 0; node < self->state.elect.nodes; node++) {
+        const uint8_t leader = state_named_leader(&self->state, node, now_us);
+        if (leader == self->named[node] || self->state.node[node].paused)
+            continue;
+
+        self->named[node] = leader;
+        if (leader != NODE_NONE)
+            print_quote(self, now_us, node, text_temp("Node %s is the leader.", node_name(leader)));
+    }
+}
+
+void narrator_event(struct narrator *self, const struct event *event) {
+    if (self->level == NARRATE_SILENT)
+        return;
+
+    tell_event(self, event);
+    if (self->level != NARRATE_QUIET) {
+        state_event(&self->state, event);
+        if (event->kind == EVENT_FOLLOW)
+            tell_choice(self, event);
+        tell_leaders(self, event->t_us);
+    }
+
+    fflush(self->out);
+    output_note(self->out);
+}

@@ -1,0 +1,127 @@
+/* Each answer is a line with its time, and the reasons below it. */
+#include "cli/full/explain_query.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <strings.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/describe/view.h"
+#include "core/describe/explanation.h"
+#include "core/describe/explanation_node.h"
+#include "core/describe/compact.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "runtime/session/history.h"
+#include "runtime/session/explanation_search.h"
+
+struct inquiry {
+    const struct history *history;
+    uint8_t nodes;
+    int64_t end_us;
+    struct moment of_nodes, of_event; /* cursors in the history */
+    bool is_plain;                    /* see why_make_plain() */
+    struct text *out;
+};
+
+static void add_answer(const struct inquiry *self, struct why *why, int64_t t_us) {
+    if (self->is_plain)
+        why_make_plain(why);
+
+    text_addf(self->out, "%s  %s\n", words_moment(t_us).data, why->line[0].text);
+    for (const struct why_line *line = why->line + 1; line < why->line + why->count; line++) {
+        const char *label = line->label[0] != '\0' ? line->label : why_kind_info[line->kind].label;
+        if (self->is_plain)
+            text_addf(self->out, "  %s\n", line->text);
+        else
+            text_addf(self->out, "  %-8s %s\n", label, line->text);
+    }
+}
+
+static void add_event(struct inquiry *self, size_t index) {
+    struct event event;
+    struct why why;
+    history_get(self->history, index, &event);
+    why_look(self->history, &self->of_event, index, &why);
+
+    text_addf(self->out, "#%" PRIu64 "  ", event.seq);
+    add_answer(self, &why, event.t_us);
+}
+
+static void add_node(struct inquiry *self, uint8_t node, int64_t at_us) {
+    const size_t end = history_until(self->history, at_us);
+    struct why why;
+    why_node(history_view(self->history, &self->of_nodes, end), node, at_us, &why);
+
+    text_add_char(self->out, '\n');
+    add_answer(self, &why, at_us);
+
+    const size_t last = why_find_own(self->history, end, node);
+    if (last != end) {
+        text_add(self->out, "Its last event: ");
+        add_event(self, last);
+    }
+}
+
+static enum err answer_event(struct inquiry *self, uint64_t number, struct err_info *info) {
+    if (number > self->history->count)
+        return err_describe(info, ERR_USAGE, "--set event: the trace has only %zu events",
+                            self->history->count);
+
+    text_add_char(self->out, '\n');
+    add_event(self, (size_t)number - 1);
+    return ERR_NONE;
+}
+
+static enum err answer_moment(struct inquiry *self, const struct question *question,
+                              struct err_info *info) {
+    const int64_t at_us = time_min(question->at_us, self->end_us);
+    if (at_us != question->at_us && question->at_us != TIME_NEVER)
+        text_addf(self->out, "the trace ends earlier, at %s\n", words_moment(at_us).data);
+
+    bool is_answered = false;
+    for (uint8_t node = 0; node < self->nodes; node++) {
+        if (question->node == NULL || strcasecmp(question->node, node_name(node)) == 0) {
+            add_node(self, node, at_us);
+            is_answered = true;
+        }
+    }
+
+    if (!is_answered)
+        return err_describe(info, ERR_USAGE, "--node: the trace's nodes are A to %s",
+                            node_name((uint8_t)(self->nodes - 1)));
+    return ERR_NONE;
+}
+
+enum err explain_why(const struct history *history, int64_t end_us, const struct question *question,
+                     struct text *out, struct err_info *info) {
+    if (history_newest(history)->header.subject->is_polled) {
+        const char *option = question->event > 0             ? "--set event"
+                             : question->at_us != TIME_NEVER ? "--at"
+                                                             : "--node";
+        return err_describe(info, ERR_USAGE,
+                            "%s: the trace of a real system does not record why its nodes act; "
+                            "give `explain` their logs instead",
+                            option);
+    }
+
+    struct inquiry *self = history->first == 0 ? calloc(1, sizeof *self) : NULL;
+    if (self == NULL)
+        return ERR_NO_MEMORY;
+
+    const struct state *last = history_newest(history)->state;
+    self->history = history;
+    self->nodes = last->elect.nodes;
+    self->end_us = end_us;
+    self->is_plain = last->subject->has_known_rules && !question->wants_rules;
+    self->out = out;
+
+    const enum err err = question->event > 0 ? answer_event(self, question->event, info)
+                                             : answer_moment(self, question, info);
+    free(self);
+    return err;
+}

@@ -1,0 +1,85 @@
+/* Tells, without knowing them, which commands and traces may be those of other subjects. */
+#include "cli/subject_unavailable.h"
+
+#include <limits.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "core/trace/subject_trace.h"
+#include "runtime/io/builtin.h"
+#include "runtime/session/setup.h"
+#include "runtime/session/subject_session.h"
+
+enum files { FILES_NONE, FILES_PLAIN, FILES_ADAPTER };
+
+/* Does the head of this file say that it is no node program (assets/manual/embedded.md)? */
+static bool is_adapter(const char *path) {
+    char head[2048] = "\n";
+    size_t length;
+    return setup_read(path, head + 1, sizeof head - 2, &length) == EXIT_HOLDS &&
+           strstr(head, "\n# system:") != NULL;
+}
+
+/* Returns what kind of files the words of a command name. */
+static enum files files_of(const char *command) {
+    enum files found = FILES_NONE;
+    for (const char *at = command; *at != '\0'; at += strspn(at, " ")) {
+        const size_t length = strcspn(at, " ");
+        struct text word = text_local(PATH_MAX);
+        struct stat status;
+        text_add_n(&word, at, length);
+        at += length;
+
+        if (stat(word.data, &status) != 0 || !S_ISREG(status.st_mode))
+            continue;
+        if (is_adapter(word.data))
+            return FILES_ADAPTER;
+        found = FILES_PLAIN;
+    }
+
+    return found;
+}
+
+/* The user's node program is a file, or an interpreter gets one.  A bare name
+ * may be in the catalog of another subject. */
+static bool is_meant(const struct settings *settings) {
+    const char *command = settings->programs.command;
+    if (!settings_have_command(settings) || gallery_find(command) != NULL)
+        return false;
+
+    const enum files files = files_of(command);
+    if (files != FILES_NONE)
+        return files == FILES_ADAPTER;
+
+    return command[strcspn(command, " /")] != '/';
+}
+
+static void refuse_command(struct run_draft *draft) {
+    const char *command = draft->settings.programs.command;
+    const char *why = files_of(command) == FILES_ADAPTER
+                          ? "needs the whole program: run `make`"
+                          : "may need the whole program: run `make`, or give a node program's path";
+    diagnostics_add(draft->diagnostics, EXIT_USAGE, 0, 0, text_temp("`%.100s` %s", command, why));
+}
+
+static bool wrote_header(const struct trace_header *header) {
+    return header->has_unknown_fields;
+}
+
+static const char *refuse_header(const struct trace_header *header) {
+    (void)header;
+    return "this trace needs the whole program: run `make`";
+}
+
+static const struct subject_session session = { .is_meant = is_meant, .complete = refuse_command };
+static const struct subject_trace trace = { .wrote_header = wrote_header,
+                                            .check_header = refuse_header };
+
+const struct subject subject_left_out = { .name = "left out",
+                                          .session = &session,
+                                          .trace = &trace };

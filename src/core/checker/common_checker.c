@@ -1,0 +1,214 @@
+/* Judges the properties that are the same for every subject: S7 (channel) and O1 (downtime limit).
+ * An outage is a time in which no leader can act.
+ *
+ * A new property needs a row in PROPERTIES (trace/property.h) and a check in one of the two
+ * hooks at the end of this file.  Lists, help, reports and `expect violation` follow from the
+ * row.  For example, in judge_common_before():
+ *
+ *     if (event->kind == EVENT_SEND && monitor->state.node[event->from].frozen)
+ *         violations_add(&monitor->found, PROPERTY_S9, "%s sends while paused",
+ *                        node_name(event->from));
+ *
+ * A node's term changes with EVENT_ROLE and EVENT_VOTE, and in the built-in election with
+ * EVENT_START.  A program's may be TERM_NONE, or include a name: see term_number().  The monitor
+ * drops a violation in runs that the row does not name.  What a check must remember goes into
+ * `struct monitor` (checker/monitor.h) above `state`, where it starts as zero.
+ */
+#include "core/checker/common_checker.h"
+
+#include <inttypes.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/reasons.h"
+#include "core/checker/monitor.h"
+#include "core/checker/violations.h"
+#include "core/trace/availability.h"
+#include "core/trace/cuts.h"
+#include "core/trace/event.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/summary_source.h"
+
+/* ---- S7 (channel): what arrives was sent, in order, and not across a cut or to a node that is
+ * down ----
+ *
+ * The messages in flight are kept in the array `flying`, sorted by id.  The slot of a message that
+ * has arrived is only marked as ended, so that the array need not be shifted each time.
+ */
+
+enum { ENDED_KEPT = 256 }; /* slots are freed in bulk, once they outnumber the others by this */
+
+/* Reports a violation of S7 (channel).  `problem` completes "message 7 from A to B ...". */
+static void report_message(struct monitor *monitor, const struct event *event,
+                           const char *problem) {
+    violations_add(&monitor->found, PROPERTY_S7, "message %" PRIu64 " from %s to %s %s", event->id,
+                   node_name(event->from), node_name(event->to), problem);
+}
+
+/* Removes the slots of messages that have arrived or were lost, and keeps the others in order. */
+static void free_ended_slots(struct judge_channel *self) {
+    const uint32_t end = self->flying_count + self->ended_count;
+    struct flying *kept = self->flying;
+    for (uint32_t i = 0; i < end; i++) {
+        if (!self->flying[i].ended)
+            *kept++ = self->flying[i];
+    }
+
+    self->ended_count = 0;
+}
+
+/* Records a message that has been sent, after checking that its id is above all earlier ones. */
+static void judge_send(struct monitor *monitor, const struct event *event) {
+    struct judge_channel *self = &monitor->channel;
+    if (event->id <= self->last_id) {
+        report_message(monitor, event, "has an id that is not above all earlier ones");
+        return;
+    }
+
+    self->last_id = event->id;
+    if (self->flying_count + self->ended_count == FLYING_MAX)
+        free_ended_slots(self);
+    if (self->flying_count == FLYING_MAX) {
+        report_message(monitor, event, "is one more in flight than can be checked");
+        return;
+    }
+
+    /* Each cut of a link raises its generation, which shows later whether it was cut meanwhile. */
+    const uint32_t generation = monitor->state.cuts.generation[event->from][event->to];
+    self->flying[self->flying_count++ + self->ended_count] =
+        (struct flying){ event->id, generation, event->from, event->to, event->reordered, false };
+}
+
+/* Takes a message out of flight: it was `delivered`, or else lost on its way.  Either way it
+ * must have been sent on this link.  A delivery also needs a live receiver, a link that has not
+ * been cut since the sending, and the order of sending, unless the fault `reorder` hit the
+ * message. */
+static void judge_arrival(struct monitor *monitor, const struct event *event, bool delivered) {
+    struct judge_channel *self = &monitor->channel;
+    const uint32_t end = self->flying_count + self->ended_count;
+
+    /* Binary search for its slot.  Ids rise, so at most `later` slots follow it; usually exactly
+     * that many do, and the search ends at once. */
+    const uint64_t later = self->last_id - event->id;
+    uint32_t low = later < end ? end - 1 - (uint32_t)later : 0;
+
+    for (uint32_t high = end; low < high && self->flying[low].id < event->id;) {
+        const uint32_t middle = (low + high) / 2;
+        if (self->flying[middle].id < event->id)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+
+    struct flying *message = &self->flying[low];
+    if (low == end || message->id != event->id || message->ended) {
+        report_message(monitor, event,
+                       delivered
+                           ? "was delivered, but is not in flight: never sent, or already ended"
+                           : "was dropped, but is not in flight: never sent, or already ended");
+        return;
+    }
+
+    const uint8_t from = event->from, to = event->to;
+    if (message->from != from || message->to != to) {
+        report_message(monitor, event, "was sent on another link");
+    } else if (delivered) {
+        uint64_t *last = &self->last_delivered[from][to];
+        if (!monitor->state.node[to].live)
+            report_message(monitor, event, "was delivered to a node that is down");
+        if (!cuts_reach(&monitor->state.cuts, from, to))
+            report_message(monitor, event, "was delivered across a partition");
+        else if (monitor->state.cuts.generation[from][to] != message->generation)
+            report_message(monitor, event,
+                           "was delivered although its link was cut since it was sent");
+        /* `last` is the highest id delivered in order on this link.  A message that `reorder`
+         * held back may come at any time, and does not count for it. */
+        if (!message->reordered && event->id < *last)
+            report_message(monitor, event, "was overtaken on its link");
+        else if (!message->reordered)
+            *last = event->id;
+    }
+
+    message->ended = true;
+    self->ended_count++;
+    self->flying_count--;
+    if (self->ended_count >= self->flying_count + ENDED_KEPT)
+        free_ended_slots(self);
+}
+
+/* ---- O1 (downtime limit): no outage is longer than `max-downtime` ---- */
+
+/* Returns when the current outage will exceed `max-downtime`, or when the first leader is due.
+ * Returns TIME_NEVER if no limit is set, if a leader can act and commit, or if this has been
+ * reported. */
+static int64_t outage_deadline_us(const struct monitor *monitor, const struct availability *now) {
+    /* An outage is identified by when it began.  The wait for the first leader began at 0. */
+    const int64_t limit_us = monitor->header.max_downtime_us, from_us = now->last_down.from_us;
+    if (limit_us <= 0 || !set_is_empty(now->able) || from_us == monitor->reported_outage_us)
+        return TIME_NEVER;
+    if (!availability_is_down(now))
+        return state_first_leader_due_us(&monitor->state, limit_us);
+    return time_plus(time_max(from_us, monitor->excused_us), limit_us);
+}
+
+/* Reports O1 (downtime limit) once for an outage that has exceeded `max-downtime` by now_us. */
+static void judge_outage(struct monitor *monitor, int64_t now_us) {
+    const int64_t limit_us = monitor->header.max_downtime_us;
+    const struct availability now = state_availability(&monitor->state, now_us);
+    struct outage outage = now.last_down;
+    int64_t deadline_us = outage_deadline_us(monitor, &now);
+
+    const struct summary_source *source = summary_source_of(&monitor->state);
+    if (source->longest_outage != NULL) {
+        /* It knows better than a node that says it leads.  The longest outage of the whole run is
+         * reported only if it is too long and began after the last one reported. */
+        outage = source->longest_outage(&monitor->state, 0, now_us);
+        if (outage.length_us <= limit_us || outage.from_us <= monitor->reported_outage_us)
+            return;
+        deadline_us = outage.from_us + limit_us;
+    } else if (!violations_is_overdue(&monitor->found, deadline_us)) {
+        /* An outage also begins without an event, when a lease expires. */
+        (void)violations_is_overdue(&monitor->found, time_plus(now.until_us, limit_us));
+        return;
+    }
+
+    monitor->reported_outage_us = outage.from_us;
+    if (now.failovers.leader == NODE_NONE && source->longest_outage == NULL) {
+        violations_add_overdue(
+            &monitor->found, deadline_us, PROPERTY_O1, "no first leader was elected within %s",
+            short_time(state_first_leader_due_us(&monitor->state, limit_us)).data);
+        return;
+    }
+
+    struct text text =
+        violations_add_overdue(&monitor->found, deadline_us, PROPERTY_O1,
+                               "the cluster was down for more than %s", short_time(limit_us).data);
+    outage_describe(&outage, &text);
+}
+
+int64_t judge_common_open_us(const struct monitor *monitor, int64_t asked_us) {
+    /* The state cannot be asked about a time before its last event (state.now_us). */
+    const struct availability now =
+        state_availability(&monitor->state, time_max(asked_us, monitor->state.now_us));
+    const int64_t outage_us = outage_deadline_us(monitor, &now);
+    const bool open = outage_us != TIME_NEVER && now.last_down.from_us <= asked_us;
+    return open ? outage_us : TIME_PAST;
+}
+
+/* ---- the hooks ---- */
+
+void judge_common_before(struct monitor *monitor, const struct event *event) {
+    /* A message that arrived and was then ignored has a DELIVER and a DROP; it ends only once. */
+    const bool lost = event->kind == EVENT_DROP && !drop_table[event->reason].arrived;
+    if (event->kind == EVENT_SEND)
+        judge_send(monitor, event);
+    if (event->kind == EVENT_DELIVER || lost)
+        judge_arrival(monitor, event, !lost);
+}
+
+void judge_common_time(struct monitor *monitor, int64_t now_us) {
+    if (monitor->header.max_downtime_us != 0 && state_is_ready(&monitor->state))
+        judge_outage(monitor, now_us);
+}

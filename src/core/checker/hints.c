@@ -1,0 +1,82 @@
+/* Words what program_checker.c has noticed besides violations. */
+#include "core/checker/hints.h"
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/checker/program_checker.h"
+#include "core/checker/monitor.h"
+#include "core/trace/header.h"
+
+bool hint_at_misnamed_role(const struct monitor *monitor, struct text *out) {
+    if (monitor->state.elections > 0 || monitor->programs.misnamed[0] == '\0')
+        return false;
+    text_addf(out, "a node's role is \"%s\": only the role \"leader\" counts as leading",
+              monitor->programs.misnamed);
+    return true;
+}
+
+bool hint_at_voters(const struct monitor *monitor, struct text *out) {
+    const struct node_set idle =
+        set_minus(monitor->programs.bystanders, monitor->programs.contenders);
+    if (set_is_empty(idle))
+        return false;
+
+    text_addf(
+        out,
+        "%s never ran for leader; if not every node votes, say which do: --set voters=NODES, or "
+        "the role \"learner\"",
+        short_names(idle).data);
+    return true;
+}
+
+/* If two leaders were cut off from each other in an election without a quorum, says that this is
+ * to be expected.  Returns whether it wrote a hint. */
+static bool hint_at_overlap(const struct monitor *monitor, struct text *out) {
+    if (!monitor->programs.overlapped_apart || !monitor->programs.elects_without_majority)
+        return false;
+
+    text_add(out, "an election without a quorum has two leaders while they cannot reach each "
+                  "other; --overlap DUR allows that for so long");
+    return true;
+}
+
+/* Names a failure to recover while some links were cut, and what is usually done against it
+ * (Ongaro's thesis, sections 6.2 and 9.6).  Returns whether it wrote a hint. */
+static bool hint_at_partition(const struct monitor *monitor, struct text *out) {
+    if (monitor->programs.stuck == STUCK_ONE_WAY)
+        text_add(out, "no progress under a one-way partition: see check-quorum");
+    if (monitor->programs.stuck == STUCK_PARTIAL)
+        text_add(out, "no progress under a partial partition: see check-quorum and pre-vote");
+    return monitor->programs.stuck != STUCK_NOT;
+}
+
+bool hint_for_program(const struct monitor *monitor, struct text *out) {
+    enum { TYPES_SHOWN = 4 };
+    if (hint_at_misnamed_role(monitor, out) ||
+        (monitor->state.elections > 0 && hint_at_partition(monitor, out)) ||
+        hint_at_voters(monitor, out) || hint_at_overlap(monitor, out))
+        return true;
+
+    const struct trace_verdict *verdict = &monitor->verdict;
+    const char *type = monitor->header.programs.leader_sends;
+    const bool given = type[0] != '\0';
+
+    /* The way of showing a leader works if that type was sent, or, without the option, if some
+     * node has told of its state.  Without any message there are no types to suggest. */
+    const bool works = given ? monitor_has_sent(monitor, type) : monitor->programs.reports;
+    if (works || verdict->type_count == 0 || !monitor->state.subject->speaks_node_protocol)
+        return false;
+
+    if (given)
+        text_addf(out, "nobody sends `%s`, but ", type);
+    else
+        text_add(out, "no node reports its role; a Maelstrom node needs --set leader-sends=");
+
+    for (int i = 0; i < verdict->type_count && i <= TYPES_SHOWN; i++) {
+        text_addf(out, "%s%s", i > 0 ? ", " : "", i < TYPES_SHOWN ? verdict->type[i].word : "...");
+    }
+
+    if (given)
+        text_add(out, ": is `leader-sends` right?");
+    return true;
+}

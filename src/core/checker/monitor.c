@@ -1,0 +1,321 @@
+/* The monitor of a run.  It numbers and counts each event, passes it on, folds it into the state
+ * (updates the state by it) and calls the judges, which check the properties.  The judges
+ * collect what is broken in self->found, and the monitor passes each of those on as an
+ * EVENT_VIOLATION.
+ *
+ * The subject brings most of the judges; see checker/subject_checker.h.
+ */
+#include "core/checker/monitor.h"
+
+#include <string.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/checker/busy_checker.h"
+#include "core/checker/common_checker.h"
+#include "core/checker/liveness_checker.h"
+#include "core/checker/program_checker.h"
+#include "core/checker/safety_checker.h"
+#include "core/checker/stability_checker.h"
+#include "core/checker/subject_checker.h"
+#include "core/checker/unchecked.h"
+#include "core/checker/violations.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
+#include "core/trace/subject.h"
+
+/* Returns the index of a program's message type in the verdict, or type_count if it is not
+ * there. */
+static int find_type(const struct trace_verdict *verdict, const char *word) {
+    int i = 0;
+    while (i < verdict->type_count && !text_equal(verdict->type[i].word, word))
+        i++;
+    return i;
+}
+
+bool monitor_has_sent(const struct monitor *self, const char *type) {
+    return find_type(&self->verdict, type) < self->verdict.type_count;
+}
+
+/* ---- events ---- */
+
+/* Receives an event from an engine through the monitor's sink. */
+static void put(struct event_sink *sink, const struct event *event) {
+    monitor_event((struct monitor *)sink, event);
+}
+_Static_assert(offsetof(struct monitor, sink) == 0, "put() finds the monitor from its sink");
+
+void monitor_init(struct monitor *self, const struct trace_header *header, struct event_sink *to) {
+    /* The large arrays are not cleared: `test` does this for every seed.  Only the fields before
+     * `state` are, and the channel's counters before its array `flying`.  The other parts are
+     * set below or before they are used. */
+    memset(self, 0, offsetof(struct monitor, state));
+    memset(&self->channel, 0, offsetof(struct judge_channel, flying));
+    self->sink.put = put;
+    self->to = to;
+
+    self->judged = UINT32_MAX;
+    self->header = *header;
+    self->reported_outage_us = TIME_PAST;
+    state_init(&self->state, header);
+    judge_safety_init(&self->safety, header);
+    judge_liveness_init(self);
+    judge_programs_init(self);
+    judge_stability_init(self);
+
+    const struct subject_judge *judges = subject_judge_of(self->state.subject);
+    if (judges->begin != NULL)
+        judges->begin(self);
+}
+
+bool monitor_fails(const struct monitor *self, const struct event *violation) {
+    const bool depends_on_load = property_is_liveness((enum property)violation->property) &&
+                                 self->header.engine == ENGINE_THREADS &&
+                                 self->state.subject->has_known_rules;
+    const bool has_limit =
+        violation->property == PROPERTY_L1 && self->header.programs.recover_us > 0;
+    return !violation->expected && (!depends_on_load || has_limit || self->strict_liveness);
+}
+
+/* Returns how much a failed expectation or a violation says about a run.  A program that has failed
+ * explains whatever follows.  Lost data is the worst that can happen, and a violation of safety
+ * weighs more than something that came late. */
+static int main_failure_rank(const struct event *event) {
+    if (event->kind != EVENT_VIOLATION)
+        return 1;
+    if (event->property == PROPERTY_N1)
+        return 4;
+    if ((property_info(event->property)->traits & GUARDS_DATA) != 0)
+        return 3;
+
+    const bool is_late =
+        event->property == PROPERTY_O1 || property_is_liveness((enum property)event->property);
+    return is_late ? 1 : 2;
+}
+
+/* Sets the exit code of a run in which something has failed, and its main failure.  If a busy
+ * machine can explain all failures the run is inconclusive, unless a signal has ended it. */
+static void weigh_failures(struct monitor *self) {
+    struct trace_verdict *verdict = &self->verdict;
+    self->is_in_doubt = !judge_busy_main_failure(self, &self->main_failure);
+    if (!self->is_in_doubt)
+        verdict->exit = EXIT_VIOLATED;
+    else if (verdict->exit == EXIT_HOLDS || verdict->exit == EXIT_VIOLATED)
+        verdict->exit = EXIT_INCONCLUSIVE;
+}
+
+/* Fails the run for this event. */
+static void fail(struct monitor *self, const struct event *event) {
+    const bool is_violation = event->kind == EVENT_VIOLATION;
+    const struct main_failure failure = {
+        .rank = main_failure_rank(event),
+        .is_violation = is_violation,
+        .property = event->property,
+        .line = is_violation ? 0 : event->scenario_line,
+        .node = self->has_error ? self->error_node : NODE_NONE,
+        .has_ended = self->error_ended,
+    };
+
+    judge_busy_fail(self, event, &failure);
+    weigh_failures(self);
+}
+
+/* Adds a program's message, an expectation or a violation to the verdict.  A failed expectation or
+ * a violation sets the exit status.  It also keeps the last warning. */
+static void count_by_kind(struct monitor *self, const struct event *event) {
+    struct trace_verdict *verdict = &self->verdict;
+    if (event->kind == EVENT_SEND) {
+        int i = find_type(verdict, event->message_type);
+        if (i == TYPES_MAX)
+            i--; /* the last entry counts all further types */
+        if (i == verdict->type_count) {
+            text_copy(verdict->type[i].word, EVENT_WORD_BYTES,
+                      i + 1 < TYPES_MAX ? event->message_type : "...");
+            verdict->type_count++;
+        }
+
+        verdict->type[i].count++;
+    } else if (event->kind == EVENT_EXPECT && event->met) {
+        verdict->expectations_met++;
+    } else if (event->kind == EVENT_EXPECT && event->unplayed) {
+        /* A fault that finds no node has tested nothing, and is no failure of the nodes. */
+        verdict->expectations_failed++;
+        verdict->commands_failed++;
+        if (verdict->exit == EXIT_HOLDS)
+            verdict->exit = EXIT_INCONCLUSIVE;
+    } else if (event->kind == EVENT_EXPECT) {
+        verdict->expectations_failed++;
+        fail(self, event);
+    } else if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_WARNING)) {
+        struct text warning = text_in(self->warning, sizeof self->warning);
+        command_describe(&event->command, &warning);
+    } else if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_GAVE_UP)) {
+        text_copy(self->gave_up, sizeof self->gave_up, event->command.note);
+        self->gave_up_us = event->t_us;
+    } else if (event->kind == EVENT_VIOLATION && monitor_fails(self, event)) {
+        verdict->violations++;
+        fail(self, event);
+    } else if (event->kind == EVENT_VIOLATION) {
+        self->has_expected_violation |= event->expected;
+    } else if (event->kind == EVENT_ERROR) {
+        self->has_error = true;
+        self->error_node = event->node;
+        self->error_us = event->t_us;
+        self->error_ended = event->ended;
+    }
+}
+
+/* Adds an event to the verdict. */
+static inline void count(struct monitor *self, const struct event *event) {
+    self->verdict.events++;
+
+    /* A message of the built-in election has a kind; a program's has a word of its own instead. */
+    if (event->kind == EVENT_SEND && event->message_type[0] == '\0')
+        self->verdict.messages[event->message]++;
+    else if (event->kind != EVENT_DELIVER)
+        count_by_kind(self, event);
+}
+
+/* Gives the event the next sequence number, counts it and hands it to the receiver. */
+static void pass_on(struct monitor *self, const struct event *event) {
+    struct event numbered = *event;
+    numbered.seq = ++self->seq;
+
+    count(self, event);
+    if (self->to != NULL)
+        self->to->put(self->to, &numbered);
+}
+
+/* Makes an EVENT_VIOLATION, passes it on and folds it into the state.  `cause` is the sequence
+ * number of the event that broke the property.  The violation is marked as expected if it is
+ * `excused` or the scenario asks for it.  Time never falls in a trace, so one that is known only in
+ * hindsight has the time of the last event, and says when it began. */
+static void pass_violation(struct monitor *self, const struct violation *violation, uint64_t cause,
+                           bool excused) {
+    struct event event;
+    memset(&event, 0, sizeof event);
+    event.kind = EVENT_VIOLATION;
+    event.node = NODE_NONE;
+    event.t_us = time_max(violation->t_us, self->state.now_us);
+    event.began_us = violation->t_us < event.t_us ? violation->t_us : 0;
+    event.property = (uint8_t)violation->property;
+    event.expected = excused || (self->expected >> violation->property & 1u) != 0;
+    event.cause_seq = violation->is_by_time ? 0 : (uint32_t)cause;
+    memcpy(event.detail, violation->detail, sizeof event.detail);
+    pass_on(self, &event);
+    state_event(&self->state, &event);
+}
+
+/* Passes on the violations in self->found, except those of properties that are not judged in
+ * this run.  What is only ever found on request, as O1 (downtime limit) is, always applies. may_end
+ * says that the cause is the exit of a program that is allowed to exit, which excuses N1
+ * (program). */
+static void pass_found(struct monitor *self, bool may_end) {
+    const uint64_t cause = self->seq;
+    for (int i = 0; i < self->found.count; i++) {
+        const struct violation *found = &self->found.v[i];
+        const bool applies =
+            property_is_on_request(found->property) ||
+            property_applies(found->property, self->state.subject, self->state.elect.policy);
+        if (!applies || (self->judged >> found->property & 1u) == 0)
+            continue;
+
+        pass_violation(self, found, cause, may_end && found->property == PROPERTY_N1);
+    }
+}
+
+/* Folds the event into the state, and leaves what it breaks in self->found. */
+static inline void judge(struct monitor *self, const struct event *event) {
+    const struct subject_judge *judges = subject_judge_of(self->state.subject);
+    self->found.count = 0;
+    self->found.t_us = event->t_us;
+
+    if (judges->before != NULL)
+        judges->before(self, event);
+    judge_common_before(self, event);
+
+    state_event(&self->state, event);
+    if (judges->after != NULL)
+        judges->after(self, event);
+
+    for (int i = 0; i < PROPERTY_TABLES; i++) {
+        const struct property_info *own = self->state.subject->own_properties[i];
+        for (; own != NULL && own->name != NULL; own++)
+            own->check(self, event, property_by_name(own->name));
+    }
+
+    self->verdict.elections = self->state.elections;
+    if (self->header.engine == ENGINE_THREADS && judge_busy_event(self, event))
+        weigh_failures(self);
+}
+
+/* Leaves the deadlines that were missed by now_us in self->found. */
+static inline void judge_time(struct monitor *self, int64_t now_us) {
+    const struct subject_judge *judges = subject_judge_of(self->state.subject);
+    self->found.count = 0;
+    self->found.t_us = now_us;
+    self->found.due_us = TIME_NEVER;
+
+    if (judges->time != NULL)
+        judges->time(self, now_us);
+    judge_common_time(self, now_us);
+}
+
+void monitor_event(struct monitor *self, const struct event *event) {
+    judge_time(self, event->t_us);
+    if (self->found.count > 0)
+        pass_found(self, false);
+
+    pass_on(self, event);
+    judge(self, event);
+    if (self->found.count == 0)
+        return;
+
+    const struct node_set may_end = set_or(self->may_end, self->damaged);
+    pass_found(self, event->kind == EVENT_ERROR && event->ended && set_has(may_end, event->node));
+}
+
+int64_t monitor_time(struct monitor *self, int64_t now_us) {
+    judge_time(self, now_us);
+    if (self->found.count > 0)
+        pass_found(self, false);
+    return self->found.due_us;
+}
+
+void monitor_violation(struct monitor *self, const struct violation *violation) {
+    pass_violation(self, violation, self->seq, false);
+}
+
+void monitor_replay(struct monitor *self, const struct event *event) {
+    self->seq = event->seq;
+    count(self, event);
+    judge_time(self, event->t_us);
+    judge(self, event);
+}
+
+/* ---- at the end of a run ---- */
+
+int64_t monitor_open_us(const struct monitor *self, int64_t asked_us) {
+    const struct subject_judge *judges = subject_judge_of(self->state.subject);
+    const int64_t open_us = judges->open_us != NULL ? judges->open_us(self, asked_us) : TIME_PAST;
+    return time_max(time_max(open_us, judge_common_open_us(self, asked_us)),
+                    judge_busy_open_us(self, asked_us));
+}
+
+bool monitor_hint(const struct monitor *self, struct text *out) {
+    const struct subject_judge *judges = subject_judge_of(self->state.subject);
+    return judges->hint != NULL && judges->hint(self, out);
+}
+
+struct unjudged monitor_unjudged(const struct monitor *self, int64_t now_us) {
+    const struct subject_judge *judges = subject_judge_of(self->state.subject);
+    if (judges->unjudged == NULL)
+        return (struct unjudged){ .own = NULL };
+    return judges->unjudged(self, now_us);
+}

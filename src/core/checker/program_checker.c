@@ -1,0 +1,1074 @@
+/* Judges other people's programs by what they report: a role, and optionally a term, a lease and
+ * the leader that they follow.  The properties are:
+ *
+ *   N1 (program)            no program exits or breaks the protocol
+ *   S1 (election safety)    with terms: one leader in a term
+ *   S2 (single leader)      with leases: no two at once; without terms: two lead at once for at
+ *                           most `overlap`
+ *   S3 (vote and term)      with terms: a node's term never falls, not even after a restart
+ *   S6 (known leader)       a node that is followed leads, or may have been chosen to
+ *   L1 (recovery)           with `recover`: there is a leader that soon after the last fault, and
+ *                           one of an older term lingers for no longer
+ *
+ * `overlap` and `recover` are durations that the user gives.  The rules are the same for nodes that
+ * are polled, but their reports need confirmation, and come too late for S6.
+ */
+#include "core/checker/program_checker.h"
+
+#include <string.h>
+
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/reasons.h"
+#include "core/checker/hints.h"
+#include "core/checker/busy_checker.h"
+#include "core/checker/safety_checker.h"
+#include "core/checker/stability_checker.h"
+#include "core/checker/monitor.h"
+#include "core/checker/subject_checker.h"
+#include "core/checker/term_set.h"
+#include "core/checker/unchecked.h"
+#include "core/checker/violations.h"
+#include "core/trace/availability.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/term.h"
+#include "core/trace/voters.h"
+
+/* A leader may learn that it leads from its own timer, or may have to ask another node first. */
+#define GRACE_MIN_US US_PER_S
+/* All lines of one answer are read within this time. */
+#define ANSWER_US (25 * US_PER_MS)
+/* A run is extended by at most this much to wait for a message. */
+#define WAIT_MAX_US (10 * US_PER_S)
+/* A poll may read a role and a term at different moments, or a term that is not yet on the disk.
+ * Its report is confirmed when it has stood for this long, which takes two more polls. */
+#define CONFIRM_US (500 * US_PER_MS)
+
+void judge_programs_init(struct monitor *monitor) {
+    const struct elect_config *elect = &monitor->header.elect;
+    struct judge_programs *self = &monitor->programs;
+    *self = (struct judge_programs){ .late_us = TIME_NEVER };
+    if (monitor->header.programs.overlap_us > 0)
+        self->overlap_us = monitor->header.programs.overlap_us;
+    else
+        self->overlap_us = time_max(OVERLAP_HOPS * elect->timers.hop_us, OVERLAP_MIN_US);
+
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        self->node[i].term = TERM_NONE;
+        self->node[i].kept_term = TERM_NONE;
+        self->node[i].confirm_us = TIME_NEVER;
+        self->node[i].sent_us = TIME_PAST;
+        self->node[i].missed_us = TIME_PAST;
+        self->node[i].leads_us = TIME_NEVER;
+    }
+}
+
+static bool applies(const struct monitor *monitor, enum property property) {
+    return property_applies(property, monitor->header.subject, monitor->header.elect.policy);
+}
+
+/* Can an election be expected to succeed: is a majority of the voters awake and connected, and no
+ * message delayed or lost? */
+static bool is_calm(const struct state *state) {
+    return (state->link_faults & (1u << COMMAND_DELAY | 1u << COMMAND_LOSS)) == 0 &&
+           set_is_empty(state->obstructed) && state_can_elect(state);
+}
+
+/* ---- S1 (election safety) and S3 (vote and term) ---- */
+
+/* Are the numbers that the nodes report durable terms of the election under test? */
+static bool has_durable_terms(const struct monitor *monitor) {
+    return !monitor->header.programs.lacks_durable_terms && !monitor->state.has_many_leaders &&
+           applies(monitor, PROPERTY_S3);
+}
+
+/* Notes for S6 (known leader) that a node leads a term: that refutes the claims about other nodes
+ * in this term, but no earlier than now. */
+static void note_rival(struct judge_programs *self, uint8_t leader, uint32_t term, int64_t now_us) {
+    for (int i = 0; i < self->claim_count; i++) {
+        struct follow_claim *claim = &self->claim[i];
+        if (claim->term != term || claim->rival != NODE_NONE)
+            continue;
+
+        claim->rival = leader;
+        claim->due_us = time_max(claim->due_us, now_us);
+    }
+}
+
+/* Records that a node leads, and reports S1 (election safety) for each other node that has led the
+ * same term. */
+static void judge_leader(struct monitor *monitor, uint8_t leader, uint32_t term) {
+    struct judged_program *node = &monitor->programs.node[leader];
+    node->ever_led = true;
+    if (term == TERM_NONE)
+        return;
+
+    note_rival(&monitor->programs, leader, term, monitor->state.now_us);
+
+    const struct node_set rivals = judge_safety_lead(&monitor->safety, leader, term);
+    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+        if (!set_has(rivals, i))
+            continue;
+
+        struct violations *found = &monitor->found;
+        struct text text = node->confirm_us < found->t_us
+                               ? violations_add_overdue(found, node->confirm_us, PROPERTY_S1, "%s",
+                                                        node_name(leader))
+                               : violations_add(found, PROPERTY_S1, "%s", node_name(leader));
+        text_addf(&text, " leads in term %s, in which %s has led", short_term(term).data,
+                  node_name(i));
+    }
+}
+
+/* Does the node's last report tell its present state?  A poll that meets a library which is
+ * shutting down may get an empty status. */
+static bool is_answering(const struct state *state, uint8_t node) {
+    return !state->subject->is_polled ||
+           (set_has(set_minus(state_awake(state), state->partly_down), node) &&
+            state->node[node].stop_cause != STOP_SHUTDOWN &&
+            !role_is_unanswered(state->node[node].role_name));
+}
+
+/* Holds a polled node to its last report from now on. */
+static void confirm_report(struct monitor *monitor, uint8_t at) {
+    struct judged_program *node = &monitor->programs.node[at];
+    if (has_durable_terms(monitor) && is_answering(&monitor->state, at)) {
+        if (!node->has_disk_fault)
+            node->kept_term = node->term;
+        if (monitor->state.node[at].role == ROLE_LEADER)
+            judge_leader(monitor, at, node->term);
+    }
+
+    node->confirm_us = TIME_NEVER;
+}
+
+void judge_programs_lose_data(struct monitor *monitor, uint8_t at) {
+    struct judge_programs *self = &monitor->programs;
+    self->node[at].kept_term = TERM_NONE;
+    self->node[at].confirm_us = TIME_NEVER;
+    self->node[at].stored = false;
+
+    self->emptied = set_with(self->emptied, at);
+    if (!state_is_majority(&monitor->state, self->emptied))
+        return;
+
+    /* A majority may now elect anew in any term.  Only a leader that goes on keeps its own. */
+    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+        if (i != at && monitor->state.node[i].role == ROLE_LEADER)
+            continue;
+
+        monitor->safety.node[i].led = (struct term_set){ 0 };
+        self->node[i].maybe_led_any |= self->node[i].ever_led;
+    }
+}
+
+/* Is this word for a role probably meant as "leader", like "Leader", "leading" or "master"?
+ * Only "leader" counts as leading, so the user gets a hint about such a word. */
+static bool may_mean_leader(const char *role) {
+    static const char *const beginnings[] = { "lead", "master", "primary", "coordinator",
+                                              "active" };
+    for (size_t i = 0; i < COUNT_OF(beginnings); i++) {
+        if (text_find(role, strlen(role), beginnings[i]) == 0)
+            return true;
+    }
+
+    return false;
+}
+
+/* Reports S3 (vote and term) for a node whose term has fallen to that of the event. */
+static void report_fall(struct monitor *monitor, const struct event *event) {
+    const struct judged_program *node = &monitor->programs.node[event->node];
+    struct text text = violations_add(&monitor->found, PROPERTY_S3, "%s fell from term %s to %s",
+                                      node_name(event->node), short_term(node->kept_term).data,
+                                      short_term(event->term).data);
+    if (!node->restarted)
+        return;
+
+    text_add(&text, ": it was revived");
+    if (!monitor->state.subject->speaks_node_protocol)
+        text_add(&text, ", and had not lost its disk");
+    else if (node->disk_failed)
+        text_add(&text, ", and had stored nothing since its disk failed");
+    else if (node->stored)
+        text_add(&text, " and did not restore the term from what it had stored");
+    else
+        text_add(&text, " and had stored nothing");
+}
+
+/* Judges the term in a report of a role. */
+static void judge_term(struct monitor *monitor, const struct event *event) {
+    struct judged_program *node = &monitor->programs.node[event->node];
+    const bool is_polled = monitor->state.subject->is_polled;
+    if (term_is_newer(node->kept_term, event->term)) {
+        report_fall(monitor, event);
+        node->kept_term = event->term;
+    }
+
+    if (!is_polled)
+        node->kept_term = event->term;
+    else if (event->term != node->term || node->restarted || event->role == ROLE_LEADER)
+        node->confirm_us = event->t_us + CONFIRM_US;
+
+    monitor->programs.reports_term = true;
+    node->term = event->term;
+    node->restarted = false;
+}
+
+/* Judges a node's word that it leads, unless that awaits confirm_report(). */
+static void judge_lead(struct monitor *monitor, const struct event *event) {
+    if (!monitor->state.subject->is_polled)
+        judge_leader(monitor, event->node, event->term);
+}
+
+/* Judges a report of a role and a term. */
+static void judge_role(struct monitor *monitor, const struct event *event) {
+    struct judged_program *node = &monitor->programs.node[event->node];
+    if (event->term != TERM_NONE && has_durable_terms(monitor) &&
+        is_answering(&monitor->state, event->node))
+        judge_term(monitor, event);
+
+    /* `misnamed` is kept for the monitor's hint on why nobody leads.  A node that has `led` and
+     * calls itself leader again may only be telling of a higher term, so it is not yet taken to
+     * lead that term. */
+    if (event->role != ROLE_LEADER) {
+        if (may_mean_leader(event->role_name))
+            memcpy(monitor->programs.misnamed, event->role_name, sizeof event->role_name);
+    } else if (!monitor->state.node[event->node].led) {
+        judge_lead(monitor, event);
+    } else if (event->term != TERM_NONE) {
+        term_set_add(&node->maybe_led, event->term); /* a LEASE follows if it leads this term */
+    }
+}
+
+/* Notes which disks a `disk` command keeps from storing a term. */
+static void track_disks(struct judge_programs *self, const struct command *command) {
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (!set_has(command->who, i))
+            continue;
+
+        self->node[i].disk_failed |= command->fails;
+        self->node[i].has_disk_fault = command_is_fault(command);
+    }
+}
+
+/* ---- S2 (single leader): two leaders at once ---- */
+
+/* Updates since when each node has led without a break (leads_us; TIME_NEVER if it does not
+ * lead).  A paused node does not act as a leader.  When a node begins or ceases to lead, its
+ * reported overlaps are forgotten, so that a new one is reported again. */
+static void track_leaders(struct judge_programs *self, const struct state *state) {
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        struct judged_program *node = &self->node[i];
+        const bool leads = state_leads(state, i, state->now_us) && !state->node[i].paused;
+        /* node->lease_us is still that of the last call.  If it has run out since, there was a
+         * break, even if a new lease runs now. */
+        const bool led = node->leads_us != TIME_NEVER && state->now_us <= node->lease_us;
+        node->lease_us = state->node[i].lease_us;
+        if (leads && led)
+            continue;
+
+        node->leads_us = leads ? state->now_us : TIME_NEVER;
+        node->overlaps = SET_EMPTY;
+        for (uint8_t k = 0; k < state->elect.nodes; k++) {
+            self->node[k].overlaps = set_without(self->node[k].overlaps, i);
+        }
+    }
+}
+
+/* Remembers that nodes a and b were reported for leading at once, so that it is not repeated. */
+static void mark_overlap(struct judge_programs *self, uint8_t a, uint8_t b) {
+    self->node[a].overlaps = set_with(self->node[a].overlaps, b);
+    self->node[b].overlaps = set_with(self->node[b].overlaps, a);
+}
+
+/* Reports S2 (single leader) for each other lease that runs while `holder` has one.  Only
+ * leases with a reported end count here; judge_overlaps() judges leaders without one. */
+static void judge_lease(struct monitor *monitor, uint8_t holder) {
+    const struct state *state = &monitor->state;
+    if (state->node[holder].lease_us == TIME_NEVER)
+        return;
+
+    monitor->programs.reports_lease = true;
+    if (!state_leads(state, holder, state->now_us))
+        return;
+
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (i == holder || set_has(monitor->programs.node[holder].overlaps, i))
+            continue;
+        if (state->node[i].lease_us == TIME_NEVER || !state_leads(state, i, state->now_us))
+            continue;
+
+        violations_add(&monitor->found, PROPERTY_S2,
+                       "%s holds a lease while %s's runs for another %s", node_name(holder),
+                       node_name(i), short_time(state->node[i].lease_us - state->now_us).data);
+        mark_overlap(&monitor->programs, holder, i);
+    }
+}
+
+/* Of two leaders, returns the one whose term is older, or NODE_NONE. */
+static uint8_t older_leader(const struct state *state, uint8_t a, uint8_t b) {
+    const uint32_t one = state->node[a].lease_term, other = state->node[b].lease_term;
+    if (one == TERM_NONE || other == TERM_NONE || one == other || state->has_many_leaders)
+        return NODE_NONE;
+    return one < other ? a : b;
+}
+
+/* Does the limit on overlaps apply if both nodes lead?  Durable terms fence the older leader,
+ * unless it relies on a lease.  Primaries are rivals only while they are apart. */
+static bool are_rivals(const struct monitor *monitor, uint8_t a, uint8_t b) {
+    const struct judge_programs *self = &monitor->programs;
+    if (monitor->state.has_many_leaders)
+        return !state_leads_with(&monitor->state, a, b);
+
+    const uint8_t older = older_leader(&monitor->state, a, b);
+    const bool has_lease = older != NODE_NONE && self->node[older].lease_us != TIME_NEVER;
+    return has_lease || self->node[a].term == TERM_NONE || self->node[b].term == TERM_NONE;
+}
+
+/* Returns until when some two rivals will lead if nothing happens, or TIME_PAST. */
+static int64_t rivals_until_us(const struct monitor *monitor) {
+    const struct judged_program *node = monitor->programs.node;
+    int64_t until_us = TIME_PAST;
+    for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
+        for (uint8_t b = 0; b < a && node[a].leads_us != TIME_NEVER; b++) {
+            if (node[b].leads_us != TIME_NEVER && are_rivals(monitor, a, b))
+                until_us = time_max(until_us, time_min(node[a].lease_us, node[b].lease_us));
+        }
+    }
+
+    return until_us;
+}
+
+/* Adds up the overlaps until an event that has been judged. */
+static void track_rivalry(struct monitor *monitor, const struct event *event) {
+    struct rivalry *self = &monitor->programs.rivalry;
+    const int64_t now_us = event->t_us, until_us = rivals_until_us(monitor);
+    if (event->kind == EVENT_COMMAND && command_is_fault(&event->command)) {
+        self->fault_us = now_us;
+        self->is_reported = false;
+    }
+
+    const int64_t lasted_us = time_min(self->until_us, now_us);
+    overlap_sum_extend(&self->sum, lasted_us - self->from_us, lasted_us, self->fault_us);
+    if (until_us > now_us && self->until_us <= now_us) {
+        self->from_us = now_us;
+        overlap_sum_next(&self->sum);
+        overlap_sum_extend(&self->sum, 0, now_us, self->fault_us);
+    }
+
+    self->until_us = time_max(until_us, lasted_us);
+}
+
+/* Returns when the overlap of two leaders began to count.  Primaries are parted by a fault. */
+static int64_t rivals_since_us(const struct monitor *monitor, uint8_t a, uint8_t b) {
+    const struct judge_programs *self = &monitor->programs;
+    const int64_t from_us = time_max(self->node[a].leads_us, self->node[b].leads_us);
+    return monitor->state.has_many_leaders ? time_max(from_us, self->faulted_us) : from_us;
+}
+
+/* Returns when two nodes that both lead break S2 (single leader), or TIME_NEVER.  Once a sum has
+ * been reported, only an overlap that is too long by itself is news. */
+static int64_t split_deadline_us(const struct monitor *monitor, uint8_t a, uint8_t b) {
+    const struct rivalry *rivalry = &monitor->programs.rivalry;
+    const int64_t from_us = rivals_since_us(monitor, a, b);
+    if (!are_rivals(monitor, a, b))
+        return TIME_NEVER;
+
+    int64_t counts_us = from_us;
+    if (!rivalry->is_reported && rivalry->until_us > from_us)
+        counts_us = time_min(from_us, rivalry->from_us - rivalry->sum.earlier_us);
+    return time_max(from_us, time_plus(counts_us, monitor->programs.overlap_us));
+}
+
+/* Likewise for L1 (recovery), which a leader of an older term breaks by lingering. */
+static int64_t linger_deadline_us(const struct monitor *monitor, uint8_t a, uint8_t b,
+                                  int64_t from_us) {
+    const struct programs *limits = &monitor->header.programs;
+    const struct state *state = &monitor->state;
+    if (limits->recover_us == 0 || older_leader(state, a, b) == NODE_NONE)
+        return TIME_NEVER;
+    if (!limits->is_recover_assumed)
+        return time_plus(from_us, limits->recover_us);
+
+    /* Nobody has demanded that it steps down before it can hear of its successor. */
+    if (!set_has(cuts_mutual(&state->cuts, a), b) || !is_calm(state))
+        return TIME_NEVER;
+    return time_plus(time_max(from_us, monitor->programs.faulted_us), limits->recover_us);
+}
+
+/* By when one of two leaders must step down, and what they break otherwise. */
+struct overlap_limit {
+    int64_t deadline_us;
+    enum property property;
+};
+
+/* The deadline is TIME_NEVER if they do not both lead, a lease ends first, or the overlap has been
+ * reported. */
+static struct overlap_limit limit_of_overlap(const struct monitor *monitor, uint8_t one,
+                                             uint8_t other) {
+    const struct judged_program *a = &monitor->programs.node[one];
+    const struct judged_program *b = &monitor->programs.node[other];
+    /* The overlap began when the later of the two began to lead. */
+    const int64_t from_us = time_max(a->leads_us, b->leads_us);
+    if (from_us == TIME_NEVER || set_has(a->overlaps, other))
+        return (struct overlap_limit){ .deadline_us = TIME_NEVER };
+
+    const int64_t split_us = split_deadline_us(monitor, one, other);
+    const int64_t end_us = time_min(split_us, linger_deadline_us(monitor, one, other, from_us));
+    return (struct overlap_limit){
+        .deadline_us = end_us < time_min(a->lease_us, b->lease_us) ? end_us : TIME_NEVER,
+        .property = end_us == split_us ? PROPERTY_S2 : PROPERTY_L1,
+    };
+}
+
+static void report_split(struct monitor *monitor, uint8_t a, uint8_t b, int64_t deadline_us) {
+    struct judge_programs *self = &monitor->programs;
+    struct text text = violations_add_overdue(&monitor->found, deadline_us, PROPERTY_S2,
+                                              "%s and %s lead at once", node_name(b), node_name(a));
+    const bool is_sum = deadline_us - rivals_since_us(monitor, a, b) < self->overlap_us;
+    if (self->overlap_us != OVERLAP_ANY_US)
+        text_addf(&text, "%s more than %s", is_sum ? OVERLAP_SUM_WORDS : " for",
+                  short_time(self->overlap_us).data);
+    if (monitor->state.has_many_leaders)
+        text_add(&text, ", and do not reach each other");
+
+    self->rivalry.is_reported = true;
+    self->overlapped_apart |= !set_has(cuts_mutual(&monitor->state.cuts, a), b);
+}
+
+static void report_lingering(struct monitor *monitor, uint8_t a, uint8_t b, int64_t deadline_us) {
+    const struct state *state = &monitor->state;
+    const uint8_t older = older_leader(state, a, b), newer = older == a ? b : a;
+
+    violations_add_overdue(&monitor->found, deadline_us, PROPERTY_L1,
+                           "%s still leads in term %s, for more than %s beside %s in term %s",
+                           node_name(older), short_term(state->node[older].lease_term).data,
+                           short_time(monitor->header.programs.recover_us).data, node_name(newer),
+                           short_term(state->node[newer].lease_term).data);
+}
+
+/* Reports each pair of leaders that is past its deadline. */
+static void judge_overlaps(struct monitor *monitor) {
+    for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
+        for (uint8_t b = 0; b < a; b++) {
+            const struct overlap_limit limit = limit_of_overlap(monitor, a, b);
+            if (!violations_is_overdue(&monitor->found, limit.deadline_us))
+                continue;
+
+            if (limit.property == PROPERTY_S2)
+                report_split(monitor, a, b, limit.deadline_us);
+            else
+                report_lingering(monitor, a, b, limit.deadline_us);
+            mark_overlap(&monitor->programs, a, b);
+        }
+    }
+}
+
+/* ---- S6 (known leader): a node that is followed leads ----
+ *
+ * "I follow B in term 3" can be true before B says so: B tells the others first, or a third node
+ * has chosen it.  So the claim stays open until the messages then on their way to B have arrived
+ * and B has been awake for a grace period.  If one of them was lost, or came when B was in a later
+ * term, the claim cannot be judged.
+ *
+ * A node that was chosen may also rightly never lead: its lease came too late, or its first
+ * heartbeat got no answer.  So a claim is false only if B cannot have been chosen: another node has
+ * led that term, or B has never sent a message.  The model checker applies the same rule to its
+ * model of programs.
+ */
+
+/* Returns the end of the grace period from from_us on, in which a leader may not yet have
+ * reported that it leads. */
+static int64_t grace_end_us(const struct judge_programs *self, int64_t from_us) {
+    return time_plus(from_us, time_max(self->overlap_us, GRACE_MIN_US));
+}
+
+/* Has the node led this term (with TERM_NONE: ever), or can that not be ruled out?  It cannot if
+ * the node died before it could report, if the term is too old to be remembered, or if the node
+ * has led without reporting terms. */
+static bool may_have_led(const struct monitor *monitor, uint8_t leader, uint32_t term) {
+    const struct judged_program *node = &monitor->programs.node[leader];
+    if (term == TERM_NONE)
+        return node->ever_led || node->maybe_ever_led;
+    return term_set_may_have(&monitor->safety.node[leader].led, term) ||
+           term_set_may_have(&node->maybe_led, term) || node->maybe_led_any ||
+           (node->ever_led && node->term == TERM_NONE);
+}
+
+/* Has the node never sent a message?  Then it cannot have asked anybody to let it lead. */
+static bool is_unheard(const struct judge_programs *self, uint8_t node) {
+    return self->node[node].sent_us == TIME_PAST;
+}
+
+/* Returns a node that is known to have led this term, or NODE_NONE. */
+static uint8_t leader_of_term(const struct monitor *monitor, uint32_t term) {
+    for (uint8_t i = 0; i < monitor->state.elect.nodes && term != TERM_NONE; i++) {
+        if (term_set_has(&monitor->safety.node[i].led, term))
+            return i;
+    }
+
+    return NODE_NONE;
+}
+
+static void report_claim(struct monitor *monitor, const struct follow_claim *claim) {
+    struct text text =
+        violations_add_overdue(&monitor->found, claim->due_us, PROPERTY_S6, "%s follows %s",
+                               node_name(claim->follower), node_name(claim->leader));
+    if (claim->term == TERM_NONE) {
+        text_add(&text, ", which never had the role `leader`");
+        if (claim->rival != NODE_NONE)
+            text_addf(&text, ", although %s leads and reaches it", node_name(claim->rival));
+        return;
+    }
+
+    text_addf(&text, " in term %s, in which ", short_term(claim->term).data);
+    if (claim->rival != NODE_NONE)
+        text_addf(&text, "%s has led and %s has not", node_name(claim->rival),
+                  node_name(claim->leader));
+    else
+        text_addf(&text, "%s never had the role `leader`", node_name(claim->leader));
+}
+
+/* Without terms, a claim is refuted if the follower keeps to it although another node leads and has
+ * reached it, undisturbed, for the time of grace.  Reports that, and returns whether it may still
+ * come to that. */
+static bool may_outlast_leader(struct monitor *monitor, const struct follow_claim *claim) {
+    const struct state *state = &monitor->state;
+    const struct state_node *follower = &state->node[claim->follower];
+    const uint8_t leader = set_first(state->availability.leaders);
+    if (follower->follows != claim->leader)
+        return false;
+    if (leader == NODE_NONE || leader == claim->follower || follower->paused || !is_calm(state) ||
+        !set_has(cuts_mutual(&state->cuts, leader), claim->follower))
+        return true;
+
+    struct follow_claim refuted = *claim;
+    const int64_t since_us = time_max(state->availability.since_us, state->disturbed_us);
+    refuted.rival = leader;
+    refuted.due_us = time_max(claim->due_us, grace_end_us(&monitor->programs, since_us));
+    if (refuted.due_us >= state->availability.until_us ||
+        !violations_is_overdue(&monitor->found, refuted.due_us))
+        return true;
+
+    report_claim(monitor, &refuted);
+    return false;
+}
+
+/* Goes through the open claims.  One whose leader may have led is dropped.  One that is not yet
+ * due stays open, and so does one that only a later leader of its term could refute.  The rest
+ * break S6 (known leader), unless the leader may have missed the news. */
+static void judge_claims(struct monitor *monitor) {
+    struct judge_programs *self = &monitor->programs;
+    int open = 0;
+    for (int i = 0; i < self->claim_count; i++) {
+        const struct follow_claim claim = self->claim[i];
+        if (may_have_led(monitor, claim.leader, claim.term))
+            continue;
+
+        const bool is_refuted = claim.rival != NODE_NONE || is_unheard(self, claim.leader);
+        if (claim.coming > 0 || monitor->state.node[claim.leader].paused ||
+            !violations_is_overdue(&monitor->found, claim.due_us))
+            self->claim[open++] = claim;
+        else if (!claim.missed && is_refuted)
+            report_claim(monitor, &claim);
+        else if (!claim.missed && (claim.term != TERM_NONE || may_outlast_leader(monitor, &claim)))
+            self->claim[open++] = claim;
+    }
+
+    self->claim_count = open;
+}
+
+/* Makes space in a full table, if its oldest claim only waits for a leader of its term. */
+static void forget_oldest_claim(struct judge_programs *self, int64_t now_us) {
+    if (self->claim_count < CLAIMS_MAX || self->claim[0].due_us >= now_us)
+        return;
+
+    self->claim_count--;
+    memmove(self->claim, self->claim + 1, (size_t)self->claim_count * sizeof *self->claim);
+}
+
+/* Opens a claim for an EVENT_FOLLOW, unless one for the same leader and term is open already or
+ * the table is full. */
+static void add_claim(struct monitor *monitor, const struct event *event) {
+    struct judge_programs *self = &monitor->programs;
+    const struct judged_program *leader = &self->node[event->leader];
+    for (int i = 0; i < self->claim_count; i++) {
+        if (self->claim[i].leader == event->leader && self->claim[i].term == event->term)
+            return;
+    }
+
+    forget_oldest_claim(self, event->t_us);
+    if (self->claim_count == CLAIMS_MAX)
+        return;
+
+    self->claim[self->claim_count++] = (struct follow_claim){
+        .follower = event->node,
+        .leader = event->leader,
+        .rival = leader_of_term(monitor, event->term),
+        .term = event->term,
+        .made_us = event->t_us,
+        .due_us = grace_end_us(self, event->t_us),
+        .last_id = self->last_id,
+        .coming = leader->coming,
+        .missed = event->t_us <= grace_end_us(self, leader->missed_us),
+    };
+}
+
+/* Takes note that a message was delivered or dropped.  If it was sent before a claim about its
+ * receiver, it may be the news that makes the receiver lead: the claim's grace period starts
+ * anew, and if the news was lost or came too late, the claim is marked as `missed`. */
+static void on_arrival(struct monitor *monitor, const struct event *event) {
+    struct judge_programs *self = &monitor->programs;
+    struct judged_program *node = &self->node[event->to];
+
+    /* The model checker has already decided for itself what a full link means. */
+    const bool excused = monitor->header.engine == ENGINE_CHECK && event->reason == DROP_FULL;
+    const bool lost = event->kind == EVENT_DROP && !excused;
+    if (node->coming > 0)
+        node->coming--;
+    if (lost)
+        node->missed_us = event->t_us;
+
+    for (int i = 0; i < self->claim_count; i++) {
+        struct follow_claim *claim = &self->claim[i];
+
+        /* Message ids rise in the order of sending. */
+        if (claim->leader != event->to || event->id > claim->last_id)
+            continue;
+        /* A receiver that is past the claim's term may ignore the news.  A claim without a term
+         * never is outdated, since TERM_NONE is the largest number. */
+        if (lost || (node->term != TERM_NONE && node->term > claim->term))
+            claim->missed = true;
+        if (claim->coming > 0)
+            claim->coming--;
+
+        claim->due_us = grace_end_us(self, event->t_us);
+    }
+}
+
+/* Updates the claims about a node that resumes, finishes a `store`, or stops.  If it stops in the
+ * middle of an answer, records that it may have led without being able to say so. */
+static void on_resume_or_stop(struct judge_programs *self, const struct event *event) {
+    struct judged_program *node = &self->node[event->node];
+    const bool stops = event->kind == EVENT_STOP;
+    for (int i = 0; i < self->claim_count; i++) {
+        struct follow_claim *claim = &self->claim[i];
+        if (claim->leader != event->node)
+            continue;
+
+        /* It could not report while it was paused. */
+        if (event->kind == EVENT_RESUME || node->hung)
+            claim->due_us = grace_end_us(self, event->t_us);
+        if (stops)
+            claim->missed = true;
+    }
+
+    if (event->kind == EVENT_RESUME) {
+        node->confirm_us = time_max(node->confirm_us, event->t_us + CONFIRM_US);
+        return;
+    }
+
+    /* An answer lasts until its value is stored. */
+    if (node->hung_sender)
+        node->sent_us = event->t_us;
+    node->hung = false;
+    node->hung_sender = false;
+    if (!stops)
+        return;
+
+    node->restarted = true;
+    node->missed_us = event->t_us;
+    self->faulted_us = event->t_us;
+    if (event->t_us > time_plus(node->sent_us, ANSWER_US))
+        return;
+
+    /* It may have become the leader in the very answer in which it died. */
+    node->maybe_ever_led = true;
+    if (node->sent_term != TERM_NONE)
+        term_set_add(&node->maybe_led, node->sent_term);
+    else
+        node->maybe_led_any = true;
+}
+
+/* ---- L1 (recovery): a leader within `recover` ---- */
+
+/* Does this leader serve a majority?  It serves the nodes that it reaches directly, and those
+ * that follow it in their current term and reach it through others (a database may have told
+ * them).  If no node reports its leader, any leader counts. */
+static bool serves_majority(const struct monitor *monitor, uint8_t leader) {
+    const struct state *state = &monitor->state;
+    const struct node_set group = state_component(state, leader);
+    struct node_set served = cuts_mutual(&state->cuts, leader);
+
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        const struct state_node *other = &state->node[i];
+        const bool current = set_has(group, i) && !term_is_newer(other->term, other->follows_term);
+        if (other->role == ROLE_FOLLOWER && other->follows == leader && current)
+            served = set_with(served, i);
+    }
+
+    return !monitor->programs.reports_leader || state_is_majority(state, served);
+}
+
+/* Returns since when no leader serves a majority, or TIME_NEVER if one does.  leaderless_us is
+ * updated only by events; `now` also knows of a lease that has run out since the last one. */
+static int64_t leaderless_since_us(const struct judge_programs *self,
+                                   const struct availability *now) {
+    return set_is_empty(now->leaders) ? time_min(now->since_us, self->leaderless_us)
+                                      : self->leaderless_us;
+}
+
+/* Returns by when a leader must serve a majority: `recover` after the last fault or the loss of
+ * the leader, whichever is later.  Returns TIME_NEVER if L1 (recovery) is not judged now, is
+ * met, or has been reported for this leaderless time. */
+static int64_t recovery_deadline_us(const struct monitor *monitor, const struct availability *now) {
+    const int64_t since_us = leaderless_since_us(&monitor->programs, now);
+    if (monitor->header.programs.recover_us == 0 || since_us == TIME_NEVER)
+        return TIME_NEVER;
+    if (monitor->programs.late_us == since_us || !is_calm(&monitor->state))
+        return TIME_NEVER;
+
+    const int64_t calm_us = time_max(monitor->programs.faulted_us, monitor->programs.enabled_us);
+    return time_max(calm_us, since_us) + monitor->header.programs.recover_us;
+}
+
+/* Notes what kind of partition has kept a majority from having a leader, if it is no clean one. */
+static void note_partition(struct judge_programs *self, const struct cuts *cuts) {
+    self->stuck = cuts_are_clean(cuts) ? STUCK_NOT : STUCK_PARTIAL;
+    for (uint8_t from = 0; from < cuts->nodes; from++) {
+        for (uint8_t to = 0; to < from; to++) {
+            if (cuts_reach(cuts, from, to) != cuts_reach(cuts, to, from))
+                self->stuck = STUCK_ONE_WAY;
+        }
+    }
+}
+
+/* Do the messages of a leader that is awake reach one of these nodes? */
+static bool hear_a_leader(const struct state *state, struct node_set nodes) {
+    const struct node_set leaders = state_awake_leaders(state, state->now_us);
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (set_has(leaders, i) && !set_is_empty(set_minus(nodes, state->cuts.blocked[i])))
+            return true;
+    }
+
+    return false;
+}
+
+/* Call when L1 (recovery) or an expectation has failed.  If it may have failed only because some
+ * nodes have no vote and nobody has said so, this keeps those nodes in `bystanders`. */
+static void note_bystanders(struct monitor *monitor, int64_t failed_us) {
+    /* The sign of bystanders is a group that is a majority only by nodes which have never run for
+     * leader, although they have had no leader to hear for longer than a failover takes. */
+    struct judge_programs *self = &monitor->programs;
+    const struct state *state = &monitor->state;
+    if (voters_are_told(&state->voters) || !self->reports_candidate)
+        return;
+
+    const struct availability now = state_availability(state, failed_us);
+    const int64_t since_us = time_max(leaderless_since_us(self, &now), self->faulted_us);
+    if (!is_calm(state) || failed_us < time_plus(since_us, state->elect.timers.vote_timeout_us))
+        return;
+
+    /* If no node is missing, no voter is, whoever they are. */
+    const struct node_set group = state_connected(state);
+    if (set_equal(group, set_all(state->elect.nodes)))
+        return;
+
+    const struct node_set idle = set_minus(group, self->contenders);
+    if (!state_is_majority(state, set_minus(group, idle)) && !hear_a_leader(state, idle))
+        self->bystanders = idle;
+}
+
+/* Reports L1 (recovery) if its deadline has passed by now_us. */
+static void judge_recovery(struct monitor *monitor, int64_t now_us) {
+    const int64_t recover_us = monitor->header.programs.recover_us;
+    if (recover_us == 0)
+        return;
+
+    /* The leaders that can act at now_us, without those whose lease has run out by then. */
+    const struct availability now = state_availability(&monitor->state, now_us);
+    const int64_t deadline_us = recovery_deadline_us(monitor, &now);
+    if (!violations_is_overdue(&monitor->found, deadline_us)) {
+        /* The time also begins to run without an event, when a lease expires. */
+        (void)violations_is_overdue(&monitor->found, time_plus(now.until_us, recover_us));
+        return;
+    }
+
+    monitor->programs.late_us = leaderless_since_us(&monitor->programs, &now);
+    note_bystanders(monitor, deadline_us);
+    note_partition(&monitor->programs, &monitor->state.cuts);
+    struct text text =
+        violations_add_overdue(&monitor->found, deadline_us, PROPERTY_L1, "nobody leads");
+    const struct node_set leaders = state_awake_leaders(&monitor->state, deadline_us + 1);
+    if (!set_is_empty(leaders)) {
+        text_addf(&text, " but %s, which lacks a two-way link with most %s,",
+                  short_set(leaders).data,
+                  voters_are_told(&monitor->state.voters) ? "voters" : "nodes");
+    }
+
+    const char *since = "the loss of the leader";
+    if (recover_us == deadline_us)
+        since = "the start";
+    else if (monitor->programs.faulted_us + recover_us == deadline_us)
+        since = "the last fault";
+    else if (monitor->programs.enabled_us + recover_us == deadline_us)
+        since = "the change of the voters";
+    text_addf(&text, " %s after %s", short_time(recover_us).data, since);
+}
+
+/* Notes who has run for leader, and whether an election is possible.  A change of the voters that
+ * makes it possible is like the end of a fault: the time for recovery begins there. */
+static void track_voters(struct judge_programs *self, const struct state *state,
+                         const struct event *event) {
+    if (event->kind == EVENT_ROLE && event->role != ROLE_FOLLOWER) {
+        self->contenders = set_with(self->contenders, event->node);
+        self->reports_candidate |= event->role == ROLE_CANDIDATE;
+    }
+
+    if ((event_info_of(event)->traits & IS_ROUTINE) != 0 || event->kind == EVENT_DROP)
+        return;
+
+    const bool can_elect = state_can_elect(state);
+    const bool is_report = event->kind == EVENT_ROLE || event->kind == EVENT_VOTERS;
+    if (can_elect && !self->could_elect && is_report)
+        self->enabled_us = event->t_us;
+    self->could_elect = can_elect;
+}
+
+/* Notes whether a node begins to lead although it has not heard from a majority in its life. */
+static void track_quorum(struct judge_programs *self, const struct state *state,
+                         const struct event *event) {
+    if (event->kind == EVENT_START)
+        self->node[event->node].heard = SET_EMPTY;
+    if (event->kind == EVENT_DELIVER)
+        self->node[event->to].heard = set_with(self->node[event->to].heard, event->from);
+    if (event->kind == EVENT_ROLE && event->role == ROLE_LEADER) {
+        const struct node_set backers = set_with(self->node[event->node].heard, event->node);
+        self->elects_without_majority |= !state_is_majority(state, backers);
+    }
+}
+
+/* ---- called by the monitor ---- */
+
+void judge_programs_time(struct monitor *monitor, int64_t now_us) {
+    if (!state_is_ready(&monitor->state))
+        return;
+
+    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+        if (!monitor->state.node[i].paused &&
+            violations_is_overdue(&monitor->found, monitor->programs.node[i].confirm_us))
+            confirm_report(monitor, i);
+    }
+
+    judge_overlaps(monitor);
+    judge_recovery(monitor, now_us);
+    judge_claims(monitor);
+}
+
+/* Judges an event by all the properties above. */
+static void judge_report(struct monitor *monitor, const struct event *event) {
+    struct judge_programs *self = &monitor->programs;
+    const struct state *state = &monitor->state;
+    const uint8_t at = event->node;
+    bool served = false;
+    track_leaders(self, state);
+    track_voters(self, state, event);
+    track_quorum(self, state, event);
+
+    for (uint8_t i = 0; i < state->elect.nodes && !served; i++) {
+        served = set_has(state->availability.leaders, i) && serves_majority(monitor, i);
+    }
+
+    self->leaderless_us = served ? TIME_NEVER : time_min(self->leaderless_us, event->t_us);
+
+    switch (event->kind) {
+    case EVENT_START:
+        self->faulted_us = event->t_us;
+        if (state->node[at].began_empty) {
+            self->node[at].term = TERM_NONE;
+            judge_programs_lose_data(monitor, at);
+        }
+        break;
+    case EVENT_READY: /* the nodes agree, which confirms their reports */
+        for (uint8_t i = 0; i < state->elect.nodes; i++)
+            confirm_report(monitor, i);
+        break;
+    case EVENT_COMMAND:
+        if (command_disturbs(&event->command))
+            self->faulted_us = event->t_us;
+        if (event->command.kind == COMMAND_DISK)
+            track_disks(self, &event->command);
+        break;
+    case EVENT_HANG:
+        /* If it has just sent a message, the disk hangs in the middle of that same answer. */
+        self->node[at].hung = true;
+        self->node[at].hung_sender |= event->t_us <= time_plus(self->node[at].sent_us, ANSWER_US);
+        self->faulted_us = event->t_us;
+        break;
+    case EVENT_STORE:
+        self->reports = true;
+        self->node[at].stored = true;
+        self->node[at].disk_failed = false;
+        on_resume_or_stop(self, event);
+        break;
+    case EVENT_RESUME:
+    case EVENT_STOP:
+        on_resume_or_stop(self, event);
+        break;
+    case EVENT_SEND:
+        if (event->id > self->last_id)
+            self->last_id = event->id;
+        self->node[event->from].sent_us = event->t_us;
+        self->node[event->from].sent_term = event->term;
+        self->node[event->to].coming++;
+        break;
+    case EVENT_DELIVER:
+    case EVENT_DROP:
+        on_arrival(monitor, event);
+        break;
+    case EVENT_ALARM:
+        self->reports = true;
+        break;
+    case EVENT_ROLE:
+        self->reports = true;
+        judge_role(monitor, event);
+        break;
+    case EVENT_LEASE:
+        judge_lead(monitor, event);
+        judge_lease(monitor, at);
+        break;
+    case EVENT_FOLLOW:
+        self->reports = true;
+        self->reports_leader = true;
+        /* A polled member reports too late to be judged.  Nor is there a claim if a node names
+         * itself, or no node of the cluster. */
+        if (!state->subject->is_polled && event->leader != at && event->leader < state->elect.nodes)
+            add_claim(monitor, event);
+        break;
+    case EVENT_ERROR:
+        violations_add(&monitor->found, PROPERTY_N1, "%s", event->detail);
+        break;
+    default:
+        break;
+    }
+
+    judge_claims(monitor); /* this event may have settled one */
+}
+
+void judge_programs_event(struct monitor *monitor, const struct event *event) {
+    if (event->kind == EVENT_EXPECT && !event->met)
+        note_bystanders(monitor, event->t_us);
+    if (monitor_is_comment(event))
+        return;
+
+    judge_report(monitor, event);
+    if (state_is_ready(&monitor->state))
+        track_rivalry(monitor, event);
+    judge_stability_event(monitor, event);
+}
+
+struct timed_failure judge_programs_span(const struct monitor *monitor,
+                                         const struct event *violation) {
+    const int64_t t_us = event_violated_us(violation);
+
+    switch (violation->property) {
+    case PROPERTY_L1:
+        return judge_busy_missed(monitor->header.programs.recover_us, t_us, OVERDUE_OUTAGE);
+    case PROPERTY_S2: /* leases must not overlap at all; other leaders have a time to step down */
+        if (monitor->programs.reports_lease)
+            return TIMED_FAILURE_CERTAIN;
+        return judge_busy_missed(monitor->programs.overlap_us, t_us, OVERDUE_OVERLAP);
+    case PROPERTY_S6: /* a program has a time to say that it leads */
+        return judge_busy_missed(GRACE_MIN_US, t_us, OVERDUE_UNSEEN);
+    default:
+        return TIMED_FAILURE_CERTAIN;
+    }
+}
+
+int64_t judge_programs_open_us(const struct monitor *monitor, int64_t asked_us) {
+    const struct judge_programs *self = &monitor->programs;
+    const struct availability now = state_availability(&monitor->state, monitor->state.now_us);
+    /* L1 (recovery), unless its time began after asked_us. */
+    int64_t open_us = recovery_deadline_us(monitor, &now);
+    if (open_us > time_plus(asked_us, monitor->header.programs.recover_us))
+        open_us = TIME_PAST;
+
+    /* S6 (known leader): the open claims.  A paused leader would keep the run waiting forever. */
+    for (int i = 0; i < self->claim_count; i++) {
+        const struct follow_claim *claim = &self->claim[i];
+        if (claim->made_us > asked_us || monitor->state.node[claim->leader].paused)
+            continue;
+        open_us =
+            time_max(open_us, claim->coming > 0 ? claim->made_us + WAIT_MAX_US : claim->due_us);
+    }
+
+    /* S1 (election safety): a second leader of a term awaits its confirmation. */
+    for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
+        const struct judged_program *node = &self->node[i];
+        if (node->leads_us == TIME_NEVER || node->confirm_us - CONFIRM_US > asked_us)
+            continue;
+
+        const uint8_t first = leader_of_term(monitor, node->term);
+        if (first != NODE_NONE && first != i)
+            open_us = time_max(open_us, node->confirm_us);
+    }
+
+    /* Pairs of nodes that both lead. */
+    for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
+        for (uint8_t b = 0; b < a; b++) {
+            const int64_t end_us = limit_of_overlap(monitor, a, b).deadline_us;
+            const int64_t from_us = time_max(self->node[a].leads_us, self->node[b].leads_us);
+            if (end_us != TIME_NEVER && from_us <= asked_us)
+                open_us = time_max(open_us, end_us);
+        }
+    }
+
+    return open_us;
+}
+
+struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t now_us) {
+    const struct judge_programs *self = &monitor->programs;
+    const struct state *state = &monitor->state;
+    struct unjudged out = { .own = NULL };
+
+    if (!state_is_ready(state)) {
+        out.why[PROPERTY_S2] = UNJUDGED_UNSTARTED;
+    } else {
+        for (int i = 0; i < PROPERTY_COUNT && !self->reports_term; i++) {
+            if ((property_info(i)->traits & NEEDS_TERMS) != 0 && applies(monitor, i))
+                out.why[i] = has_durable_terms(monitor) ? UNJUDGED_TERM : UNJUDGED_DURABLE;
+        }
+
+        /* With terms, two leaders at once are legal, so only leases could break S2. */
+        if (self->reports_term && !self->reports_lease)
+            out.why[PROPERTY_S2] = UNJUDGED_LEASE;
+        if (!self->reports_leader && applies(monitor, PROPERTY_S6))
+            out.why[PROPERTY_S6] = UNJUDGED_LEADER;
+    }
+
+    out.why[PROPERTY_L3] = judge_stability_unjudged(monitor);
+    if (monitor->header.programs.recover_us == 0)
+        out.why[PROPERTY_L1] = UNJUDGED_RECOVER;
+    else if (set_is_empty(state_availability(state, now_us).leaders) && !is_calm(state))
+        out.why[PROPERTY_L1] = UNJUDGED_FAULTS;
+    return out;
+}
+
+const struct subject_judge program_judge = {
+    .after = judge_programs_event,
+    .time = judge_programs_time,
+    .span = judge_programs_span,
+    .open_us = judge_programs_open_us,
+    .unjudged = judge_programs_unjudged,
+    .hint = hint_for_program,
+};

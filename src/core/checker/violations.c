@@ -1,0 +1,45 @@
+/* The list to which the judges add the violations that they find. */
+#include "core/checker/violations.h"
+
+#include <stdarg.h>
+
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/property.h"
+
+/* Puts a violation into the list, which is in the order of time; in a full list it replaces the
+ * last one.  Returns its text, which begins like "election safety: ". */
+static struct text insert(struct violations *self, enum property property, int64_t t_us,
+                          bool is_by_time) {
+    if (self->count < VIOLATIONS_MAX)
+        self->count++;
+
+    struct violation *violation = &self->v[self->count - 1];
+    for (; violation > self->v && violation[-1].t_us > t_us; violation--)
+        violation[0] = violation[-1];
+    *violation = (struct violation){ .property = property, .t_us = t_us, .is_by_time = is_by_time };
+
+    struct text text = text_in(violation->detail, sizeof violation->detail);
+    text_addf(&text, "%s: ", property_title(property));
+    return text;
+}
+
+struct text violations_add(struct violations *self, enum property property, const char *format,
+                           ...) {
+    struct text text = insert(self, property, self->t_us, false);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vaddf(&text, format, arguments);
+    va_end(arguments);
+    return text;
+}
+
+struct text violations_add_overdue(struct violations *self, int64_t deadline_us,
+                                   enum property property, const char *format, ...) {
+    struct text text = insert(self, property, time_plus(deadline_us, 1), true);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vaddf(&text, format, arguments);
+    va_end(arguments);
+    return text;
+}

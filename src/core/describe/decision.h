@@ -1,0 +1,23 @@
+/* Why a node of the built-in election decided as it did. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/election/message.h"
+#include "core/describe/explanation.h"
+#include "core/describe/explanation_event.h"
+#include "core/describe/explanation_lines.h"
+#include "core/trace/state.h"
+
+/* Adds the rule, its guards and the what-ifs for an event that follows from a decision. */
+void decision_explain(const struct state *before, const struct why_case *about, struct why *out);
+
+/* The guard "free to vote" with its facts, for why_guard().  held: the node is free at now_us. */
+struct phrase decision_free_guard(const struct state *state, uint8_t node, int64_t now_us,
+                                  bool held);
+
+/* The guard that a message of this kind has the votes of a quorum, with its facts. */
+struct phrase decision_quorum_guard(const struct state *state, enum message_kind kind,
+                                    struct node_set votes);

@@ -1,0 +1,446 @@
+/* The sentence for each kind of event, and what a node would say about it. */
+#include "core/describe/event_text.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "core/base/json.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/reasons.h"
+#include "core/election/rules.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/term.h"
+#include "core/trace/voters.h"
+
+const char *role_article(const char *word) {
+    const bool is_special = standing_after(STANDING_FULL, word) != STANDING_FULL;
+    if (is_special && !text_equal(word, "removed"))
+        return strchr("aeiou", word[0]) != NULL ? "an " : "a ";
+    return text_equal(word, "follower") || text_equal(word, "candidate") ? "a " : "";
+}
+
+/* ---- what an event is ---- */
+
+/* Writes the link and content of a message: "B > C heartbeat of A, term 3", or for a program "B
+ * > C ask, term 3".  At its sending, the votes that it carries and the term that it asks for
+ * follow. */
+static void describe_message(const struct event *event, struct text *out) {
+    const bool send = event->kind == EVENT_SEND, heartbeat = event->message == MESSAGE_HEARTBEAT;
+    if (send && event->copy_of != 0)
+        text_add(out, "copy ");
+    text_addf(out, "%s > %s ", node_name(event->from), node_name(event->to));
+    if (event->message_type[0] != '\0') {
+        text_addf(out, "%s", event->message_type);
+        term_describe(", ", event->term, out);
+        return;
+    }
+
+    text_addf(out, "%s%s of %s", event->direct ? "direct " : "", message_names[event->message],
+              node_name(event->origin));
+    /* In the built-in election only heartbeats and releases are shown with a term.  `votes`
+     * holds the voters of a heartbeat, or the nodes that have passed a pre-vote on. */
+    if (heartbeat || event->message == MESSAGE_RESIGNATION)
+        text_addf(out, ", term %u", event->term);
+    if (send && (heartbeat || event->message == MESSAGE_PRE_VOTE))
+        text_addf(out, heartbeat ? ", votes of %s" : ", passed on by %s",
+                  short_letters(event->votes).data);
+    if (send && event->need != 0)
+        text_addf(out, ", needs term %u", event->need);
+}
+
+/* Writes that a message arrived and was ignored, or was lost on its way, and why. */
+static void describe_drop(const struct event *event, struct text *out) {
+    if (drop_table[event->reason].arrived) {
+        const char *whose =
+            event->origin == event->node ? "its own" : text_temp("%s's", node_name(event->origin));
+        text_addf(out, "%s ignores %s %s", node_name(event->node), whose,
+                  message_names[event->message]);
+    } else {
+        describe_message(event, out);
+        text_add(out, " dropped");
+    }
+
+    text_addf(out, ": %s", drop_table[event->reason].words);
+}
+
+/* Writes the reason for a change of role.  The usual words name the checks that were passed, so
+ * if a broken rule skips one of them, this says so instead. */
+static void describe_reason(enum reason why, struct rule_set broken, struct text *out) {
+    /* The three checks of a heartbeat that has returned, each true unless it is switched off:
+     * the lease counts from its sending, it has a quorum's votes, and it is of the node's term. */
+    const bool in_time = !rule_broken(broken, RULE_LEASE_FROM_SEND);
+    const bool quorum = !rule_broken(broken, RULE_REPLY_QUORUM);
+    const bool term = !rule_broken(broken, RULE_REPLY_TERM);
+    if (why == WHY_PRE_VOTE_WON && rule_broken(broken, RULE_PRE_VOTE_QUORUM)) {
+        text_add(
+            out,
+            "its pre-vote returned, and no quorum is required for that (--break pre-vote-quorum)");
+    } else if (why == WHY_QUORUM_VOTED && !(in_time && quorum && term)) {
+        text_addf(out, "its heartbeat returned%s", in_time ? " in time" : "");
+        if (quorum)
+            text_add(out, ", with the votes of a quorum");
+        if (term)
+            text_add(out, quorum ? " in its term" : ", in its term");
+        if (!quorum)
+            text_add(out, "; nobody counts its votes (--break reply-quorum)");
+        if (!term)
+            text_add(out, "; any term will do (--break reply-term)");
+        if (!in_time)
+            text_add(out, "; the lease counts from its arrival (--break lease-from-send)");
+    } else {
+        text_add(out, reason_table[why].words);
+    }
+}
+
+/* Does this EVENT_ROLE say only that the node was polled in vain? */
+static bool is_silence(const struct event *event) {
+    return text_equal(event->role_name, ROLE_NAME_UNKNOWN);
+}
+
+/* Writes a node's new role and term, with the reason.  A program, which has a role_name, is
+ * quoted in its own words. */
+static void describe_role(const struct event *event, struct rule_set broken, struct text *out) {
+    static const char *const becomes[] = { [ROLE_FOLLOWER] = "is a follower again",
+                                           [ROLE_CANDIDATE] = "requests votes",
+                                           [ROLE_LEADER] = "leads" };
+    const char *node = node_name(event->node);
+    if (event->role_name[0] == '\0') {
+        text_addf(out, "%s %s, term %u: ", node, becomes[event->role], event->term);
+        describe_reason(event->why, broken, out);
+        return;
+    }
+
+    if (is_silence(event)) {
+        text_addf(out, "%s does not answer", node);
+        return;
+    }
+
+    if (event->role == ROLE_LEADER)
+        text_addf(out, "%s leads", node);
+    else
+        text_addf(out, "%s is %s%s", node, role_article(event->role_name), event->role_name);
+
+    term_describe(", ", event->term, out);
+    if (event->explanation[0] != '\0')
+        text_addf(out, ": %s", event->explanation);
+}
+
+/* Writes that a node starts, with the term and vote that it recalls.  A node that had voted
+ * waits before it votes for another, unless a broken rule leaves that wait out. */
+static void describe_start(const struct event *event, struct text *out) {
+    text_addf(out, "%s %s", node_name(event->node), event->revived ? "is revived" : "starts");
+    term_describe(", ", event->term, out);
+    /* voted_for means something only together with a term. */
+    if (event->term == TERM_NONE || event->voted_for == NODE_NONE)
+        return;
+
+    text_addf(out, "; it had voted for %s, and ", node_name(event->voted_for));
+    if (event->vote_until_us > event->t_us) {
+        text_addf(out, "votes for nobody else for %s",
+                  short_time(time_minus(event->vote_until_us, event->t_us)).data);
+    } else {
+        text_add(out, "is free to vote at once");
+    }
+}
+
+/* Writes a vote and how long it is valid.  A broken rule can make it expire at once. */
+static void describe_vote(const struct event *event, struct text *out) {
+    text_addf(out, "%s votes for %s in term %u", node_name(event->node),
+              event->leader == event->node ? "itself" : node_name(event->leader), event->term);
+
+    if (event->vote_until_us > event->t_us) {
+        text_addf(out, " (valid for %s)",
+                  short_time(time_minus(event->vote_until_us, event->t_us)).data);
+    } else {
+        text_add(out, " (the vote expires at once)");
+    }
+}
+
+/* Writes a lease: how long it runs and, in the built-in election, whose votes it rests on.  A
+ * program that reports no lease leads without an end. */
+static void describe_lease(const struct event *event, struct text *out) {
+    const char *node = node_name(event->node);
+    const struct short_text left = short_time(time_minus(event->lease_until_us, event->t_us));
+
+    if (event->lease_until_us == TIME_NEVER) {
+        text_addf(out, "%s leads until it says otherwise", node);
+    } else if (set_is_empty(event->votes) && event->lease_until_us <= event->t_us) {
+        text_addf(out, "%s holds no lease", node);
+        term_describe(", ", event->term, out);
+    } else if (set_is_empty(event->votes)) { /* a program */
+        text_addf(out, "%s holds a lease for %s", node, left.data);
+        term_describe(", ", event->term, out);
+    } else {
+        text_addf(out, "%s holds the lease of term %u for %s, by the votes of %s", node,
+                  event->term, left.data, short_letters(event->votes).data);
+    }
+}
+
+/* Writes whom a node takes for the voters. */
+static void describe_voters(const struct event *event, struct text *out) {
+    if (set_is_empty(event->voters)) {
+        text_addf(out, "%s does not say who votes", node_name(event->node));
+        return;
+    }
+
+    text_addf(out, "%s counts the vote%s of %s", node_name(event->node),
+              plural(set_count(event->voters)), short_names(event->voters).data);
+    if (!set_is_empty(event->next_voters))
+        text_addf(out, ", and needs a majority of %s, too", short_names(event->next_voters).data);
+}
+
+void event_describe(const struct event *event, const struct elect_config *elect, struct text *out) {
+    const char *node = node_name(event->node);
+
+    switch (event->kind) {
+    case EVENT_START:
+        describe_start(event, out);
+        return;
+    case EVENT_VOTE:
+        describe_vote(event, out);
+        return;
+    case EVENT_LEASE:
+        describe_lease(event, out);
+        return;
+    case EVENT_STOP:
+        text_addf(out, "%s is down", node);
+        return;
+    case EVENT_PAUSE:
+        text_addf(out, "%s is paused", node);
+        return;
+    case EVENT_RESUME:
+        text_addf(out, "%s resumes", node);
+        return;
+    case EVENT_PRE_VOTE:
+        text_addf(out, "%s starts a pre-vote", node);
+        return;
+    case EVENT_ROLE:
+        describe_role(event, elect->broken, out);
+        return;
+    case EVENT_FOLLOW:
+        text_addf(out, "%s follows %s", node, node_name(event->leader));
+        term_describe(" in ", event->term, out);
+        if (event->explanation[0] != '\0')
+            text_addf(out, ": %s", event->explanation);
+        return;
+    case EVENT_RELEASE:
+        text_addf(out, "%s is free to vote: %s has resigned", node, node_name(event->leader));
+        return;
+    case EVENT_LEADER_WRITE:
+        text_addf(out, "%s sends write %u of term %u", node, event->write_number, event->term);
+        return;
+    case EVENT_WRITE:
+        text_addf(out, "resource %s %s's write %u, fencing token %u",
+                  event->accepted ? "accepts" : "REFUSES", node, event->write_number, event->term);
+        if (!event->accepted)
+            text_addf(out, " (it has seen %u)", event->highest_token);
+        return;
+    case EVENT_SEND:
+        describe_message(event, out);
+        return;
+    case EVENT_DELIVER:
+        describe_message(event, out);
+        text_add(out, " arrives");
+        return;
+    case EVENT_DROP:
+        describe_drop(event, out);
+        return;
+    case EVENT_SKIP:
+        text_addf(out, "%s skips %s: no answer", node, node_name(event->skipped));
+        return;
+    case EVENT_MEMBERSHIP:
+        text_addf(out, "the membership is %s",
+                  set_is_empty(event->members) ? "empty" : short_set(event->members).data);
+        if (!set_is_empty(event->joining))
+            text_addf(out, "; waiting to join: %s", short_set(event->joining).data);
+        if (!set_is_empty(event->leaving))
+            text_addf(out, "; waiting to leave: %s", short_set(event->leaving).data);
+        return;
+    case EVENT_COMMAND:
+        command_describe(&event->command, out);
+        return;
+    case EVENT_EXPECT:
+        event_add_statement(event->statement, &elect->timers, out);
+        text_add(out, event->met ? ": met" : ": not met");
+        return;
+    case EVENT_VIOLATION:
+        text_addf(out, "%s: %s", event->expected ? "expected violation" : "VIOLATION",
+                  event->detail);
+        return;
+    case EVENT_CLOCK:
+        text_addf(out, "the process did not run for %s; that time is left out",
+                  short_time(event->left_out_us).data);
+        return;
+    case EVENT_ALARM:
+        text_addf(out, "%s's timer fires", node);
+        return;
+    case EVENT_HANG:
+        text_addf(out, "%s waits for its disk", node);
+        return;
+    case EVENT_STORE:
+        text_addf(out, "%s stores %s", node, event->stored_value);
+        return;
+    case EVENT_ERROR:
+        text_addf(out, "%s", event->detail);
+        return;
+    case EVENT_READY:
+        text_add(out, "the cluster has started");
+        return;
+    case EVENT_VOTERS:
+        describe_voters(event, out);
+        return;
+    case EVENT_BUSY:
+        text_addf(out, "the run waited up to %s for a core", short_time(event->core_wait_us).data);
+        return;
+    case EVENT_OWN:
+        event->own_info->describe(event, out);
+        return;
+    case EVENT_COUNT:
+        break;
+    }
+
+    UNREACHABLE();
+}
+
+/* ---- more about a message ---- */
+
+void event_add_body(const struct event *send, struct text *out) {
+    enum { FIELDS_MAX = 3, FIELD_BYTES_MAX = 16 };
+    const char *body = send->body;
+    struct json_member field;
+    if (!json_is_object(body))
+        return;
+
+    for (int count = 0; count < FIELDS_MAX && json_next(&body, &field);) {
+        if (json_string_is(field.name, "type") || json_string_is(field.name, "term"))
+            continue;
+        if (json_length(field.name) > FIELD_BYTES_MAX || json_length(field.value) > FIELD_BYTES_MAX)
+            continue;
+
+        /* The name is shown as it is written, but without its quotes. */
+        text_addf(out, ", %.*s ", (int)json_length(field.name) - 2, field.name + 1);
+        json_quote(field.value, out);
+        count++;
+    }
+}
+
+void event_describe_answer(const struct event *send, struct text *out) {
+    const bool is_heartbeat = send->message == MESSAGE_HEARTBEAT;
+    text_addf(out, "%s %s%s%s", node_name(send->from),
+              send->message == MESSAGE_PRE_VOTE ? "grants the pre-vote and " : "",
+              send->direct ? "sends it back" : "passes it on",
+              is_heartbeat ? " without a vote" : "");
+
+    if (is_heartbeat && send->need != 0)
+        text_addf(out, ", asking for term %u", send->need);
+}
+
+void event_describe_broadcast(const struct event *send, struct node_set receivers,
+                              const struct state *state, struct text *out) {
+    if (state->subject->names_messages) {
+        const bool is_to_all = set_count(receivers) == state->elect.nodes - 1;
+        text_addf(out, "%s sends %s to %s", node_name(send->from), send->message_type,
+                  is_to_all ? "all others" : short_set(receivers).data);
+        return;
+    }
+
+    text_addf(out, "%s asks the others directly: %s on the ring has failed", node_name(send->from),
+              send->message == MESSAGE_PRE_VOTE ? "a pre-vote" : "its last heartbeat");
+}
+
+/* ---- what a node says ---- */
+
+/* Returns why a node of the built-in election becomes a follower, as it would say that itself. */
+static const char *own_reason(enum reason why) {
+    switch (why) {
+    case WHY_LEASE_ENDED:
+        return "my lease expired before I could renew it";
+    case WHY_NEVER_LED:
+        return "too few nodes voted for me in time";
+    case WHY_RESIGNED:
+        return "I was asked to resign";
+    case WHY_VOTED_FOR_ANOTHER:
+        return "I have voted for another node";
+    case WHY_BETTER_LEADER:
+        return "I have heard from a better leader";
+    default:
+        return reason_table[why].words;
+    }
+}
+
+/* Does this role make a sentence, as "a witness" and "syncing" do, but "error" does not? */
+static bool can_follow_i_am(const char *role) {
+    const size_t length = strlen(role);
+    return role_article(role)[0] != '\0' || (length > 3 && text_equal(role + length - 3, "ing"));
+}
+
+/* Appends what a node says about the new role in `event`.  A new leader says
+ * nothing yet: it speaks when it gets its lease. */
+static void quote_role(const struct event *event, const struct state *before, struct text *out) {
+    const bool led = before->node[event->node].led;
+    const char *giving_up = led ? "I am no longer the leader" : "I give up";
+    if (led && before->has_many_leaders)
+        giving_up = "I am no longer a primary";
+    if (event->role == ROLE_LEADER)
+        return;
+    /* The built-in election gives a reason in `why`, and becomes a follower only by giving up. */
+    if (!before->subject->reports_roles) {
+        if (event->role == ROLE_CANDIDATE)
+            text_addf(out, "I request your votes in term %" PRIu32 ".", event->term);
+        else if (event->role == ROLE_FOLLOWER)
+            text_addf(out, "%s: %s.", giving_up, own_reason(event->why));
+        return;
+    }
+
+    /* A program has words of its own. */
+    const bool follower = text_equal(event->role_name, "follower");
+    if (led || follower)
+        text_add(out, giving_up);
+    else if (before->subject->is_polled && !can_follow_i_am(event->role_name))
+        text_addf(out, "My role is now `%s`", event->role_name);
+    else
+        text_addf(out, "I am %s%s", role_article(event->role_name), event->role_name);
+
+    text_addf(out, "%s%s.", event->explanation[0] != '\0' ? ": " : "", event->explanation);
+}
+
+/* Is this lease the node's first as the leader, or its first by the votes of a new term? */
+static bool is_victory(const struct state *before, const struct event *lease) {
+    const struct state_node *node = &before->node[lease->node];
+    return !node->led || (before->subject->has_vote_timeout && node->lease_term != lease->term);
+}
+
+bool event_quote(const struct event *event, const struct state *before, struct text *out) {
+    if (event->node >= NODES_MAX)
+        return false;
+
+    switch (event->kind) {
+    case EVENT_PRE_VOTE:
+        text_add(out, "I am starting a pre-vote.");
+        return true;
+    case EVENT_ROLE:
+        if (is_silence(event))
+            return false;
+        quote_role(event, before, out);
+        return true;
+    case EVENT_LEASE:
+        if (is_victory(before, event))
+            text_add(out, before->has_many_leaders ? "I am a primary." : "I am the leader!");
+        return true;
+    case EVENT_LEADER_WRITE:
+        text_addf(out, "Periodic work: %" PRIu32 " write%s so far in term %" PRIu32 ".",
+                  event->write_number, plural(event->write_number), event->term);
+        return true;
+    default:
+        return false;
+    }
+}

@@ -1,0 +1,38 @@
+/* Names the lasting faults of a node: those of its cable, of its disk, and the subject's own. */
+#include "core/describe/node_faults.h"
+
+#include <stddef.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/describe/subject_describe.h"
+#include "core/describe/explanation_lines.h"
+#include "core/trace/state.h"
+
+void node_faults_add(struct text *out, const char *fault) {
+    text_addf(out, "%s%s", out->length > 0 ? ", " : "", fault);
+}
+
+static void add_all(const struct state *state, uint8_t node, bool is_brief, struct text *out) {
+    const struct subject_tell *tell = subject_tell_of(state->subject);
+    if (set_has(state->cuts.unplugged, node))
+        node_faults_add(out, "unplugged");
+    if (tell->node_faults != NULL)
+        tell->node_faults(state, node, is_brief, out);
+    if (set_has(state->hung_disks, node))
+        node_faults_add(out, is_brief ? "disk hangs" : "its disk hangs");
+    if (set_has(state->full_disks, node))
+        node_faults_add(out, is_brief ? "disk full" : "its disk is full");
+}
+
+struct phrase node_faults_describe(const struct state *state, uint8_t node, int cols) {
+    struct phrase words;
+    struct text text = text_in(words.data, sizeof words.data);
+    add_all(state, node, false, &text);
+    if (text_columns(words.data) > cols) {
+        text = text_in(words.data, sizeof words.data);
+        add_all(state, node, true, &text);
+    }
+
+    return words;
+}

@@ -1,0 +1,449 @@
+/* The view: what the dashboard shows of a run besides its state.  It is built up event by event,
+ * and self->state is always the state before the event.  It has these parts:
+ *
+ *   - the log of notable events, a ring buffer in which repetitions share one line;
+ *   - what programs have last reported, and which types of message they send routinely;
+ *   - what the subject keeps for its panels;
+ *   - the last messages that were dropped;
+ *   - two imaginary clients, one on each side of a cut, which show what a split brain costs;
+ *   - the first violation of each property, and the story of the last incident (incident.c).
+ */
+#include "core/describe/view.h"
+
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/describe/incident.h"
+#include "core/describe/subject_describe.h"
+#include "core/describe/explanation_failover.h"
+#include "core/trace/cuts.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+
+void view_init(struct view *self, const struct trace_header *header, const struct state *state) {
+    memset(self, 0, sizeof *self);
+    self->header = *header;
+    self->nodes = header->elect.nodes;
+    self->state = state;
+    self->error_us = TIME_PAST;
+    story_init(&self->story);
+    for (int i = 0; i < PROPERTY_COUNT; i++)
+        self->property[i].first_us = TIME_PAST;
+
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        struct view_report *report = &self->reported[i];
+        report->follows_us = TIME_PAST;
+        report->woken_us = TIME_PAST;
+        report->stored_us = TIME_PAST;
+        report->error_us = TIME_PAST;
+        self->place[i] = i;
+    }
+
+    /* A foreign trace may name nodes that do not exist. */
+    for (uint8_t i = 0; i < self->nodes; i++) {
+        if (header->ring[i] < self->nodes)
+            self->place[header->ring[i]] = i;
+    }
+}
+
+/* ---- the log ---- */
+
+int view_log_count(const struct view *self) {
+    return (int)(self->notable_count < VIEW_NOTABLE_MAX ? self->notable_count : VIEW_NOTABLE_MAX);
+}
+
+const struct view_line *view_log_at(const struct view *self, int back) {
+    REQUIRE(back >= 0 && back < view_log_count(self));
+    return &self->notable[(self->notable_count - 1 - (uint64_t)back) % VIEW_NOTABLE_MAX];
+}
+
+/* Does this event of the built-in election deserve a line in the log?  Renewals of a vote or
+ * lease and ordinary hops do not; a first vote, a new leader, or a message that was ignored
+ * does. */
+static bool is_notable(const struct view *self, const struct event *event) {
+    const struct state_node *node =
+        event->node < self->nodes ? &self->state->node[event->node] : NULL;
+    const struct event *last = self->notable_count > 0 ? &view_log_at(self, 0)->event : event;
+
+    switch (event->kind) {
+    case EVENT_VOTE:
+        /* A renewal is a vote for the same node, in the same term, while the vote still runs. */
+        return node == NULL || node->voted != event->leader || node->term != event->term ||
+               node->vote_until_us < event->t_us;
+    case EVENT_LEASE:
+        return node == NULL || !node->led;
+    case EVENT_FOLLOW: /* "B votes for A" already says that B follows A */
+        if (last->kind == EVENT_VOTE && last->node == event->node &&
+            last->leader == event->leader && last->term == event->term)
+            return false;
+        return node == NULL || node->follows != event->leader || node->follows_term != event->term;
+    case EVENT_LEADER_WRITE:
+        /* Writes are counted from 1 in each term, so this is a leader's first. */
+        return event->write_number == 1;
+    case EVENT_WRITE:
+        /* Only a write that the shared resource has refused for its old fencing token. */
+        return !event->accepted;
+    case EVENT_MEMBERSHIP:
+        /* The list of members matters only where the quorum is counted by it. */
+        return self->header.elect.policy == QUORUM_ACTIVE;
+    case EVENT_DROP:
+        return event->message != MESSAGE_ACKNOWLEDGEMENT && drop_table[event->reason].arrived;
+    case EVENT_SEND:
+        /* Only where a node turns to the others directly, because the ring has failed it. */
+        return event->direct && event->from == event->origin && event->copy_of == 0;
+    case EVENT_DELIVER:
+    case EVENT_BUSY:
+        return false;
+    case EVENT_OWN:
+        return (event->own_info->traits & IS_ROUTINE) == 0;
+    default:
+        return true;
+    }
+}
+
+/* Does this event of a program deserve a line in the log?  It does if it tells something new,
+ * such as another role or leader or a first lease, or if it sends a message that is not routine. */
+static bool is_news(const struct view *self, const struct event *event) {
+    if (event->node >= self->nodes)
+        return (event_info_of(event)->traits & IS_ROUTINE) == 0;
+
+    const struct state_node *node = &self->state->node[event->node];
+    switch (event->kind) {
+    case EVENT_ROLE:
+        return event->explanation[0] != '\0' ||
+               !text_equal(self->reported[event->node].role, event->role_name);
+    case EVENT_LEASE:
+        /* TIME_NEVER: the program leads without a lease, which its role has told already.
+         * Renewals are not shown, but it is news when it gives its lease up or has one again. */
+        return event->lease_until_us != TIME_NEVER &&
+               (!node->led || state_denies_lease(node) || event->lease_until_us <= event->t_us);
+    case EVENT_FOLLOW:
+        /* Following itself is told by its role, and following nobody is not shown. */
+        return event->leader != event->node && event->leader < self->nodes &&
+               event->leader != node->follows;
+    case EVENT_SEND:
+        return event->copy_of == 0 && !event->routine &&
+               !view_is_routine(self, event->from, event->message_type, event->t_us);
+    case EVENT_VOTERS:
+        /* A node that only joins the others' view of the voters has nothing to tell. */
+        return !set_is_empty(event->voters) &&
+               (!set_equal(event->voters, state_voters(self->state)) ||
+                !set_is_empty(event->next_voters));
+    case EVENT_DROP:
+        return false;
+    default:
+        return (event_info_of(event)->traits & IS_ROUTINE) == 0;
+    }
+}
+
+/* Is the event a repetition of the one in this line of the log, so that the line can count it?
+ * `programs` says that the nodes are programs, whose repetitions may differ in their terms. */
+static bool repeats(const struct view_line *line, const struct event *event, bool programs) {
+    const struct event *logged = &line->event;
+    if (event_info_of(logged) != event_info_of(event) || logged->node != event->node)
+        return false;
+    if (!programs && logged->term != event->term)
+        return false;
+
+    switch (logged->kind) {
+    case EVENT_PRE_VOTE:
+    case EVENT_STORE:
+        return true;
+    case EVENT_SKIP:
+        return logged->skipped == event->skipped;
+    case EVENT_ROLE:
+        return programs && text_equal(logged->role_name, event->role_name);
+    case EVENT_FOLLOW:
+        return programs && logged->leader == event->leader;
+    case EVENT_SEND:
+        if (!programs)
+            return logged->message == event->message;
+        /* The same broadcast to one more node, or a later one to a node that had it before. */
+        return text_equal(logged->message_type, event->message_type) &&
+               (event->t_us == logged->t_us || set_has(line->to, event->to));
+    case EVENT_DROP:
+        return logged->reason == event->reason && logged->message == event->message &&
+               logged->origin == event->origin && logged->from == event->from &&
+               logged->to == event->to;
+    default:
+        return false;
+    }
+}
+
+/* Adds the event to the log if it is worth reading.  A candidate without a quorum tries again
+ * and again; one line counts such repetitions, so that nothing else scrolls away.  What is sent
+ * to several nodes at once is one line, too. */
+static void log_event(struct view *self, const struct event *event) {
+    const bool programs = self->header.subject->runs_command;
+    if (!(programs ? is_news(self, event) : is_notable(self, event)))
+        return;
+
+    /* Look for a recent line that the event repeats.  The repetitions of several nodes
+     * interleave, so it need not be the last.  The limit is a matter of taste: beyond it a
+     * repetition only gets a new line. */
+    for (int back = 0; back < view_log_count(self) && back < 24; back++) {
+        /* The line that view_log_at() returns, but not const. */
+        struct view_line *line = &self->notable[view_log_at(self, back) - self->notable];
+        const struct event *old = &line->event;
+
+        /* Among programs, do not look back past a line that changes the situation: an event without
+         * a node (a command, say) or a new leader. */
+        if (programs &&
+            (old->node >= self->nodes || (old->kind == EVENT_ROLE && old->role == ROLE_LEADER)))
+            break;
+        if (!repeats(line, event, programs))
+            continue;
+
+        /* A repetition counts as one more time, except that within one instant messages and all
+         * events of a program count once.  A program's message then adds its receiver. */
+        if (event->t_us > line->last_us || (!programs && event->kind != EVENT_SEND))
+            line->times++;
+        else if (programs && event->kind == EVENT_SEND)
+            line->to = set_with(line->to, event->to);
+        line->last_us = event->t_us;
+        return;
+    }
+
+    self->notable[self->notable_count++ % VIEW_NOTABLE_MAX] = (struct view_line){
+        .event = *event,
+        .last_us = event->t_us,
+        .times = 1,
+        .to = programs && event->kind == EVENT_SEND ? set_of(event->to) : SET_EMPTY,
+    };
+}
+
+/* ---- programs ---- */
+
+enum { MESSAGE_WEIGHT = 4096 }; /* of one new message; large, so that it can decay in integers */
+
+/* Counts a program's message of the type `word` in a moving average: each message makes all
+ * earlier ones count 1/DECAY less.  A new type takes the place of the rarest one. */
+static void weigh_type(struct view *self, const char *word) {
+    enum { DECAY = 64 };
+    struct view_type *found = NULL, *least = self->type;
+    for (struct view_type *type = self->type; type < self->type + VIEW_TYPES_MAX; type++) {
+        type->weight -= type->weight / DECAY;
+        if (type->word[0] != '\0' && text_equal(type->word, word))
+            found = type;
+        if (type->weight < least->weight)
+            least = type;
+    }
+
+    if (found == NULL) {
+        found = least;
+        found->weight = 0;
+        text_copy(found->word, sizeof found->word, word);
+    }
+
+    found->weight += MESSAGE_WEIGHT;
+}
+
+bool view_is_routine(const struct view *self, uint8_t from, const char *type, int64_t sent_us) {
+    enum { MESSAGES_MIN = 24, SHARE = 3 };
+    uint32_t weight = 0, all = 0;
+    for (int i = 0; i < VIEW_TYPES_MAX; i++) {
+        all += self->type[i].weight;
+        if (text_equal(self->type[i].word, type))
+            weight = self->type[i].weight;
+    }
+
+    return from < self->nodes && all >= MESSAGES_MIN * MESSAGE_WEIGHT && weight >= all / SHARE &&
+           sent_us > self->state->node[from].changed_us;
+}
+
+/* A program begins each life as a follower, and the trace tells only what changes. */
+static const char *role_so_far(const struct view *self, const struct view_report *report) {
+    const bool is_implied = report->role[0] == '\0' && self->state->subject->speaks_node_protocol;
+    return is_implied ? role_names[ROLE_FOLLOWER] : report->role;
+}
+
+/* Keeps what a program reports with this event.  A restart clears all but the stored value. */
+static void note_report(struct view *self, const struct event *event) {
+    struct view_report *report = &self->reported[event->node];
+    switch (event->kind) {
+    case EVENT_START:
+        report->error[0] = '\0';
+        report->role[0] = '\0';
+        report->why[0] = '\0';
+        report->role_word_us = event->t_us;
+        report->follows_us = TIME_PAST;
+        report->woken_us = TIME_PAST;
+        report->error_us = TIME_PAST;
+        if (self->state->node[event->node].is_wiped) {
+            report->stored[0] = '\0';
+            report->stored_us = TIME_PAST;
+        }
+        break;
+    case EVENT_ROLE:
+        if (!text_equal(role_so_far(self, report), event->role_name))
+            report->role_word_us = event->t_us;
+        text_copy(report->role, sizeof report->role, event->role_name);
+        text_copy(report->why, sizeof report->why, event->explanation);
+        break;
+    case EVENT_FOLLOW:
+        if (self->state->node[event->node].follows != event->leader)
+            report->follows_us = event->t_us;
+        if (event->explanation[0] != '\0')
+            text_copy(report->why, sizeof report->why, event->explanation);
+        break;
+    case EVENT_LEASE: /* a node that leads follows nobody */
+        if (self->state->node[event->node].follows != NODE_NONE)
+            report->follows_us = event->t_us;
+        break;
+    case EVENT_ALARM:
+        report->woken_us = event->t_us;
+        break;
+    case EVENT_STORE:
+        text_copy(report->stored, sizeof report->stored, event->stored_value);
+        report->stored_us = event->t_us;
+        break;
+    case EVENT_ERROR:
+        text_copy(report->error, sizeof report->error, event->detail);
+        report->error_us = event->t_us;
+        break;
+    default:
+        break;
+    }
+}
+
+/* ---- messages ---- */
+
+bool view_any_travels(const struct view *self, int64_t now_us) {
+    for (int i = 0; i < self->state->flight_count; i++) {
+        const struct state_flight *flight = &self->state->flight[i];
+        if (flight->message != MESSAGE_ACKNOWLEDGEMENT && flight->due_us > now_us)
+            return true;
+    }
+    return false;
+}
+
+/* Keeps the last dropped messages for display, except those that were replaced or had already
+ * done their job.  A message that is delivered and then ignored is no longer in flight at its
+ * DROP, so the last delivery is kept in `arrived`. */
+static void note_arrival(struct view *self, const struct event *event) {
+    const enum drop_reason reason = event->reason;
+    /* `arrived` may be another message, and has the id 0 until the first delivery. */
+    const struct state_flight *flight = state_flight(self->state, event->id);
+    if (flight == NULL)
+        flight = &self->arrived;
+    if (flight->id != event->id || event->id == 0)
+        return;
+
+    if (event->kind == EVENT_DELIVER) {
+        self->arrived = *flight;
+    } else if (event->message != MESSAGE_ACKNOWLEDGEMENT && reason != DROP_SUPERSEDED &&
+               reason != DROP_OVERTAKEN && reason != DROP_UNANSWERED &&
+               reason != DROP_NOT_FOLLOWER) {
+        if (self->end_count == VIEW_ENDS_MAX)
+            /* When the list is full, the oldest makes way. */
+            memmove(self->end, self->end + 1, (size_t)--self->end_count * sizeof self->end[0]);
+        self->end[self->end_count++] = (struct view_end){ *flight, reason };
+    }
+}
+
+/* ---- the clients on the two sides of a cut ---- */
+
+/* Returns the leader that could commit a write on this side of a cut with this event, or
+ * NODE_NONE.  A leader with leases commits when it gets one, by a quorum of this side if votes
+ * are known.  A leader without leases commits whenever the state holds it to be `able`. */
+static uint8_t find_committer(const struct state *before, const struct event *event,
+                              struct node_set side) {
+    if (event->kind == EVENT_LEASE && event->lease_until_us != TIME_NEVER) {
+        const bool enough = !before->subject->has_known_quorum ||
+                            state_is_quorum(before, set_and(event->votes, side));
+        const bool runs = event->lease_until_us > event->t_us;
+        return enough && runs && set_has(side, event->node) ? event->node : NODE_NONE;
+    }
+
+    const uint8_t able = set_first(set_and(before->availability.able, side));
+    return able != NODE_NONE && before->node[able].lease_us == TIME_NEVER ? able : NODE_NONE;
+}
+
+/* Advances the two imaginary clients.  Each sends one write when a cut is made, which a leader
+ * on its side acknowledges as soon as it can commit.  After healing, if both writes were
+ * acknowledged, the one on the side that did not keep its leader is lost. */
+static void update_clients(struct side_clients *self, const struct state *before,
+                           const struct event *event) {
+    const bool both =
+        self->client[0].write == SIDE_ACKNOWLEDGED && self->client[1].write == SIDE_ACKNOWLEDGED;
+    for (struct side_client *client = self->client; client < self->client + SIDE_CLIENTS;
+         client++) {
+        if (self->cut && client->write == SIDE_UNACKNOWLEDGED) {
+            client->leader = find_committer(before, event, client->side);
+            if (client->leader != NODE_NONE)
+                client->write = SIDE_ACKNOWLEDGED;
+        } else if (!self->cut && client->write == SIDE_ACKNOWLEDGED) {
+            /* Once all follow one leader, its data wins. */
+            const uint8_t leader =
+                state_agreed(before, set_all(before->elect.nodes), before->now_us);
+            if (leader == NODE_NONE)
+                continue;
+            client->write = both && !set_has(client->side, leader) ? SIDE_LOST : SIDE_KEPT;
+        }
+    }
+
+    if (event->kind != EVENT_COMMAND)
+        return;
+
+    /* New sides have new clients. */
+    struct cuts cuts = before->cuts;
+    struct node_set side[NODES_MAX];
+    const bool was_cut = self->cut;
+    if (!cuts_command(&cuts, &event->command))
+        return;
+
+    self->cut = cuts_sides(&cuts, side) > 1;
+    if (!self->cut)
+        return;
+    /* The same two sides keep their clients.  Of more than two, only the first two have any. */
+    if (was_cut && set_equal(side[0], self->client[0].side) &&
+        set_equal(side[1], self->client[1].side))
+        return;
+
+    for (int i = 0; i < SIDE_CLIENTS; i++) {
+        self->client[i] = (struct side_client){ side[i], SIDE_UNACKNOWLEDGED, NODE_NONE };
+    }
+}
+
+void view_event(struct view *self, const struct event *event) {
+    const struct subject *subject = self->header.subject;
+    log_event(self, event);
+    story_event(&self->story, self->state, event);
+    last_election_update(&self->last_election, &self->story, self->state);
+    if (!subject->runs_in_real_time)
+        update_clients(&self->clients, self->state, event);
+    if (subject->reports_roles && event->node < self->nodes)
+        note_report(self, event);
+    if (subject_tell_of(subject)->view_event != NULL)
+        subject_tell_of(subject)->view_event(self, event);
+
+    if (event->kind == EVENT_SEND && subject->speaks_node_protocol) {
+        weigh_type(self, event->message_type);
+    } else if (event->kind == EVENT_DELIVER || event->kind == EVENT_DROP) {
+        note_arrival(self, event);
+    } else if (event->kind == EVENT_ERROR && subject->runs_command) {
+        text_copy(self->error, sizeof self->error, event->detail);
+        self->error_us = event->t_us;
+    } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
+        /* An `expected` violation is not counted, but may still be the first, whose detail is
+         * kept. */
+        struct view_property *property = &self->property[event->property];
+        property->unexpected += !event->expected;
+        self->violations += !event->expected;
+        if (property->first_us != TIME_PAST)
+            return;
+
+        text_copy(property->detail, sizeof property->detail, event->detail);
+        property->first_us = event_violated_us(event);
+    }
+}

@@ -1,0 +1,138 @@
+/* Builds the events of a trace from what happened in the built-in election or on a link. */
+#include "core/network/make_event.h"
+
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/election/membership.h"
+#include "core/election/elect.h"
+#include "core/election/leader_write.h"
+#include "core/election/message.h"
+#include "core/election/reasons.h"
+#include "core/network/node_clock.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+
+void make_event(struct event *out, int64_t t_us, enum event_kind kind, uint8_t node) {
+    memset(out, 0, sizeof *out);
+    out->kind = kind;
+    out->node = node;
+    out->t_us = t_us;
+}
+
+void make_event_start(struct event *out, int64_t t_us, const struct elect *elect,
+                      const struct node_clock *clock, enum start_kind kind) {
+    make_event(out, t_us, EVENT_START, elect->me);
+    out->term = elect->hard_state.term;
+    out->voted_for = elect->hard_state.voted;
+    out->vote_until_us = node_clock_cluster(clock, elect->vote_until_us);
+    out->revived = kind == START_REVIVED;
+}
+
+void make_event_command(struct event *out, int64_t t_us, const struct command *command) {
+    make_event(out, t_us, EVENT_COMMAND, NODE_NONE);
+    out->command = *command;
+}
+
+void make_event_membership(struct event *out, int64_t t_us, const struct active *active) {
+    make_event(out, t_us, EVENT_MEMBERSHIP, NODE_NONE);
+    out->membership_version = active->version;
+    out->members = active->members;
+    out->joining = active_joining(active);
+    out->leaving = active_leaving(active);
+}
+
+/* Starts an event of `node` with the fields that SEND, DELIVER and DROP share. */
+static void make_message_event(struct event *out, int64_t t_us, enum event_kind kind, uint8_t node,
+                               const struct message *message, struct envelope envelope) {
+    make_event(out, t_us, kind, node);
+    out->id = envelope.id;
+    out->from = message->from;
+    out->to = envelope.to;
+    out->origin = message->origin;
+    out->message = message->kind;
+    out->direct = message->direct;
+    out->term = message->term;
+}
+
+void make_event_send(struct event *out, int64_t t_us, const struct message *message,
+                     struct envelope envelope, const struct node_clock *origin) {
+    make_message_event(out, t_us, EVENT_SEND, message->from, message, envelope);
+    out->why = message->why;
+    out->need = message->need;
+    out->hop = message->hop;
+    out->votes = message->votes;
+    if (message->kind == MESSAGE_HEARTBEAT)
+        out->sent_us = node_clock_cluster(origin, message->sent_us);
+}
+
+void make_event_deliver(struct event *out, int64_t t_us, const struct message *message,
+                        struct envelope envelope) {
+    make_message_event(out, t_us, EVENT_DELIVER, envelope.to, message, envelope);
+}
+
+void make_event_drop(struct event *out, int64_t t_us, const struct message *message,
+                     struct envelope envelope, uint8_t node, enum drop_reason reason) {
+    make_message_event(out, t_us, EVENT_DROP, node, message, envelope);
+    out->reason = reason;
+}
+
+void make_event_leader_write(struct event *out, int64_t t_us, const struct leader_write *write) {
+    make_event(out, t_us, EVENT_LEADER_WRITE, write->node);
+    out->term = write->term;
+    out->write_number = write->count;
+}
+
+void make_event_write(struct event *out, int64_t t_us, const struct leader_write *write,
+                      bool accepted, uint32_t highest) {
+    make_event_leader_write(out, t_us, write);
+    out->kind = EVENT_WRITE;
+    out->accepted = accepted;
+    out->highest_token = highest;
+}
+
+bool make_event_effect(struct event *out, int64_t t_us, const struct effect *effect, uint8_t node,
+                       const struct node_clock *clock, uint32_t version, struct envelope envelope) {
+    static const enum event_kind kinds[] = {
+        [EFFECT_PRE_VOTE] = EVENT_PRE_VOTE, [EFFECT_ROLE] = EVENT_ROLE,
+        [EFFECT_VOTE] = EVENT_VOTE,         [EFFECT_LEASE] = EVENT_LEASE,
+        [EFFECT_FOLLOW] = EVENT_FOLLOW,     [EFFECT_SKIP] = EVENT_SKIP,
+        [EFFECT_RELEASE] = EVENT_RELEASE,
+    };
+    if (effect->kind == EFFECT_PERSIST || effect->kind == EFFECT_SEND)
+        return false;
+
+    if (effect->kind == EFFECT_DROP) {
+        make_event_drop(out, t_us, &effect->message, envelope, node, effect->reason);
+        return true;
+    }
+
+    make_event(out, t_us, kinds[effect->kind], node);
+    out->why = effect->why;
+    out->term = effect->term;
+    if (effect->kind == EFFECT_ROLE || effect->kind == EFFECT_LEASE)
+        out->membership_version = version;
+    /* For these three, the node that it has voted for is the one that the event is about: the
+     * candidate or leader to whom its vote is, or was, given. */
+    if (effect->kind == EFFECT_VOTE || effect->kind == EFFECT_FOLLOW ||
+        effect->kind == EFFECT_RELEASE) {
+        out->leader = effect->hard_state.voted;
+    }
+
+    if (effect->kind == EFFECT_VOTE)
+        out->vote_until_us = node_clock_cluster(clock, effect->until_us);
+    if (effect->kind == EFFECT_ROLE)
+        out->role = effect->role;
+    if (effect->kind == EFFECT_LEASE) {
+        out->lease_until_us = node_clock_cluster(clock, effect->until_us);
+        out->votes = effect->votes;
+    }
+
+    if (effect->kind == EFFECT_SKIP) {
+        out->skipped = effect->to;
+        out->message = effect->message.kind;
+        out->origin = effect->message.origin;
+    }
+
+    return true;
+}

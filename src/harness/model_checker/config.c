@@ -1,0 +1,197 @@
+/* The timers of an exploration, and the local states it may start from.
+ *
+ * Time passes in ticks.  A tick is one unit, or five if clocks drift by rho = 1/5.  N is the number
+ * of nodes, d the delay of a hop, R the longest round of the ring, H the interval of heartbeats and
+ * L the lease.
+ */
+#include "harness/model_checker/config.h"
+
+#include <stddef.h>
+
+#include "harness/model_checker/explore_state.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/time.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
+
+enum {
+    UNITS_MAX = 250, /* the longest timer; a packed state has one byte for it */
+    START_TERMS = 2, /* a node that has voted starts in term 1 or 2 */
+};
+
+#define X(symbol, name, count, help) name,
+const char *const bound_names[] = { BOUNDS(X) };
+#undef X
+
+/* value * times / over, rounded up. */
+static int64_t scale(int64_t value, int64_t times, int64_t over) {
+    return (value * times + over - 1) / over;
+}
+
+/* Like timers_derive(), but in units, and the smallest whole numbers that satisfy every
+ * inequality: each extra unit multiplies the states.
+ *
+ * A heartbeat must not reach a node in the very tick in which that node gives up on the last of the
+ * dead: it could take the older one's place for ever.  Where hops take time, N*d prevents that.
+ * With d = 0, H must be longer than R, unless all but one may be dead (then no node waits all R).
+ */
+static struct timers derive(const struct explore_config *config, int64_t tick) {
+    const struct explore_ticks *ticks = &config->ticks;
+    struct timers timers = {
+        .hop_us = ticks->hop * tick,
+        .hop_timeout_us = ticks->hop_timeout * tick,
+        .heartbeat_us = ticks->heartbeat * tick,
+        .lease_us = ticks->lease * tick,
+        .vote_timeout_us = ticks->vote_timeout * tick,
+        .pre_vote_interval_us = ticks->pre_vote_interval * tick,
+        .drift_ppm = config->drift ? DRIFT_PPM : 0,
+    };
+    /* Rates of clocks, in millionths.  Timers run on the nodes' clocks: a real time is scaled by
+     * `fast` to make a timer that lasts at least so long, and a timer by 1/`slow` to get the
+     * longest real time that it may take. */
+    const int64_t exact = PPM_PER_ONE, fast = exact + timers.drift_ppm,
+                  slow = exact - timers.drift_ppm;
+    /* A round must succeed although it waits a timeout for each of `unreachable` nodes. */
+    const int64_t nodes = config->elect.nodes, minority = time_max(1, (nodes - 1) / 2);
+    const int64_t unreachable = config->elect.policy == QUORUM_MAJORITY ? minority : nodes - 1;
+
+    /* A timeout outlasts a hop and its acknowledgement.  A lease outlasts the loss of one
+     * heartbeat.  A pre-vote is back before the next one is sent. */
+    if (timers.hop_timeout_us == 0)
+        timers.hop_timeout_us = scale(2 * timers.hop_us, fast, exact) + tick;
+    const int64_t timeout =
+        scale(timers.hop_timeout_us, exact, slow * tick) * tick; /* whole ticks */
+    timers.ring_us = nodes * timers.hop_us + unreachable * timeout;
+    const int64_t ring = scale(timers.ring_us, fast, exact);
+    const int64_t slack = unreachable < nodes - 1 && timers.hop_us == 0 ? tick : 0;
+    /* `slack` is the extra tick that makes H longer than R, as explained above. */
+    const int64_t heartbeat = scale(timers.ring_us + slack, fast, exact);
+    if (timers.heartbeat_us == 0)
+        timers.heartbeat_us = time_max(2 * tick, heartbeat);
+    if (timers.lease_us == 0)
+        timers.lease_us = 2 * timers.heartbeat_us + ring;
+    if (timers.pre_vote_interval_us == 0)
+        timers.pre_vote_interval_us = scale(ring + 1, 1, tick) * tick;
+
+    timers.leader_write_us = timers.heartbeat_us;
+
+    /* The membership delay, L/(1-rho) = 5L/4, must be a whole number; so must L/2, which is the
+     * length of a vote when that rule is broken. */
+    if (config->drift)
+        timers.lease_us = scale(timers.lease_us, 1, 4) * 4;
+    if (rule_broken(config->elect.broken, RULE_LEASE_WITHIN_VOTES))
+        timers.lease_us += timers.lease_us % 2;
+    /* A vote on the fastest clock must outlast a lease on the slowest. */
+    if (timers.vote_timeout_us == 0)
+        timers.vote_timeout_us = scale(timers.lease_us, fast, slow);
+
+    return timers;
+}
+
+bool explore_configure(struct explore_config *self, int64_t unit_us) {
+    static const uint8_t order[NODES_MAX] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 };
+    REQUIRE(self->elect.nodes >= NODES_MIN && self->elect.nodes <= EXPLORE_NODES_MAX);
+
+    /* With five units to a tick, a clock that is off by a fifth gains or loses a whole unit. */
+    const int64_t tick = self->drift ? 5 : 1;
+    self->unit_us = unit_us;
+    self->tick_us = tick * unit_us;
+    /* If a broken rule lets a node return to an old term, the absolute values of terms matter. */
+    if (!terms_only_rise(self))
+        self->reductions &= (uint16_t) ~(1 << REDUCE_TERMS);
+
+    /* The ring is in the order of the nodes' numbers. */
+    elect_ring(&self->elect, order, self->elect.nodes);
+
+    struct timers *timers = &self->elect.timers;
+    *timers = derive(self, tick);
+    int64_t *const all[] = { &timers->hop_us,          &timers->hop_timeout_us,
+                             &timers->heartbeat_us,    &timers->lease_us,
+                             &timers->vote_timeout_us, &timers->pre_vote_interval_us,
+                             &timers->ring_us,         &timers->leader_write_us };
+    int64_t longest_us = 0;
+
+    for (size_t i = 0; i < COUNT_OF(all); i++) {
+        *all[i] *= unit_us;
+        longest_us = time_max(longest_us, *all[i]);
+    }
+
+    self->intact = self->elect.policy != QUORUM_NONE && self->elect.broken.bits == 0 &&
+                   timers_hold(timers, INEQUALITY_VOTE_COVERS_LEASE);
+    /* A revived node's wait to join the active list, and the membership delay, are packed too. */
+    longest_us =
+        time_max(longest_us, time_max(timers_join_us(timers), timers_membership_delay_us(timers)));
+    return self->ticks.hop <= DELAY_TICKS_MAX && longest_us <= UNITS_MAX * unit_us;
+}
+
+/* ---- start states ----
+ *
+ * Normally there is one: all nodes start at once with empty storage.  With `drift` there is one for
+ * each assignment of fast and slow clocks.  With `any`, each node is also in any local state: it
+ * has never voted, is bound to any node for any time, or is a candidate.  None holds a lease, as
+ * that rests on the votes of others.  The index of a start state is a mixed-radix number. */
+
+struct local_states {
+    uint64_t bound, all; /* local states of a follower that has voted; all local states */
+};
+
+/* Counts the local states of one node.  Two have never voted: with or without a recent pre-vote.
+ * A candidate has two ages, START_TERMS terms and any rest of its vote.  A follower that has
+ * voted has as many states for each node that it may have voted for. */
+static struct local_states count_choices(const struct explore_config *config) {
+    const uint64_t vote_ends =
+        (uint64_t)(config->elect.timers.vote_timeout_us / config->unit_us) + 1;
+    const uint64_t candidates = 2 * START_TERMS * vote_ends;
+    const uint64_t bound = candidates * config->elect.nodes;
+    return (struct local_states){ bound, 2 + bound + candidates };
+}
+
+uint64_t explore_starts(const struct explore_config *config) {
+    const uint64_t choices = count_choices(config).all;
+    uint64_t count = config->drift ? UINT64_C(1) << config->elect.nodes : 1;
+    for (int i = 0; config->any && i < config->elect.nodes; i++) {
+        if (count > UINT64_MAX / choices)
+            return UINT64_MAX;
+        count *= choices;
+    }
+
+    return count;
+}
+
+/* Removes the lowest digit in this radix from the number, and returns it. */
+static uint64_t take_digit(uint64_t *number, uint64_t radix) {
+    const uint64_t digit = *number % radix;
+    *number /= radix;
+    return digit;
+}
+
+void explore_any_state(const struct explore_config *config, uint64_t *index, struct elect *elect) {
+    /* First come the two states that have never voted, then the followers, then the candidates. */
+    const struct local_states choices = count_choices(config);
+    uint64_t choice = take_digit(index, choices.all);
+    /* *elect is a node that has just started, at time 0; choice 0 leaves it so. */
+    if (choice == 1)
+        elect->pre_vote_us = 0;
+    if (choice < 2)
+        return;
+
+    const bool is_candidate = choice - 2 >= choices.bound;
+    choice -= is_candidate ? 2 + choices.bound : 2;
+    const bool odd = take_digit(&choice, 2) == 1;
+    elect->hard_state.term = (uint32_t)take_digit(&choice, START_TERMS) + 1;
+    /* What is left of `choice` after this is the rest of its vote, in units. */
+    elect->hard_state.voted =
+        is_candidate ? elect->me : (uint8_t)take_digit(&choice, config->elect.nodes);
+    elect->vote_until_us = (int64_t)choice * config->unit_us;
+    if (is_candidate) { /* just now, or so long ago that it is about to give up */
+        elect->role = ROLE_CANDIDATE;
+        elect->candidate_since_us = odd ? config->unit_us - config->elect.timers.lease_us : 0;
+        elect->heartbeat_us = 0;
+    } else if (odd) { /* it has just stood for election */
+        elect->pre_vote_us = 0;
+    }
+}

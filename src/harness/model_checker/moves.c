@@ -1,0 +1,751 @@
+/* What can happen next in a state of the model checker, and what it does to the state.  Names in
+ * `backticks` are reductions: see reduce.c. */
+#include "harness/model_checker/moves.h"
+
+#include <stddef.h>
+#include <string.h>
+
+#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_state.h"
+#include "harness/model_checker/partial_order.h"
+#include "harness/model_checker/reduce.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/time.h"
+#include "core/election/membership.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/leader_write.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/network/make_event.h"
+#include "core/network/node_clock.h"
+#include "core/network/network.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+
+/* ==== Listing the moves. */
+
+struct moves {
+    const struct explore_state *state;
+    struct move *out;
+    int count;
+};
+
+/* Appends a move to the list. */
+static void add(struct moves *moves, enum move_kind kind, uint8_t a, uint8_t b) {
+    REQUIRE(moves->count < MOVES_MAX);
+    moves->out[moves->count++] = (struct move){ (uint8_t)kind, a, b };
+}
+
+/* Can the flight at this index be delivered now?  Flights are sorted by link, and only the first
+ * of a link can arrive.  Any late one can, but of equal ones one will do. */
+static bool can_arrive(const struct explore_state *self, int at) {
+    const struct flight *flight = &self->flight[at];
+    if (self->node[flight->to].life != LIFE_UP)
+        return false;
+    if (at == 0)
+        return true;
+
+    const struct flight *before = flight - 1;
+    if (!flight->late)
+        return before->message.from != flight->message.from || before->to != flight->to;
+    return !before->late || essence_key(self, before) != essence_key(self, flight);
+}
+
+/* Adds the delivery of the flight at this index, and each fault that may hit it.  The fate of a
+ * message is chosen when it could arrive: choosing earlier makes no difference. */
+static void add_message_moves(struct moves *moves, uint8_t at) {
+    const struct explore_state *self = moves->state;
+    const struct flight *flight = &self->flight[at];
+    const struct message *message = &flight->message;
+    /* This is true of direct messages, too; but no node waits for those, so the test below
+     * fails. */
+    const bool needs_ack = message->kind != MESSAGE_ACKNOWLEDGEMENT;
+    const bool loses = self->left[BOUND_LOSSES] > 0, holds = self->left[BOUND_LATE] > 0;
+    add(moves, MOVE_DELIVER, at, 0);
+
+    /* An acknowledgement that is taken at once is never in flight, so its fate is chosen here.
+     * Over a cut link it is lost anyway. */
+    if (needs_ack && (loses || holds) && !set_has(self->blocked[flight->to], message->from) &&
+        reduce_ack_ends_wait(self, message->from, message)) {
+        if (loses)
+            add(moves, MOVE_DELIVER_LOST_ACK, at, 0);
+        if (holds)
+            add(moves, MOVE_DELIVER_LATE_ACK, at, 0);
+    }
+
+    /* A late message suffers no second fault. */
+    if (flight->late)
+        return; /* held back for ever is as good as lost */
+    if (loses)
+        add(moves, MOVE_LOSE, at, 0);
+    if (holds)
+        add(moves, MOVE_HOLD, at, 0);
+    if (needs_ack && self->left[BOUND_DUPLICATES] > 0)
+        add(moves, MOVE_DOUBLE, at, 0);
+}
+
+/* Adds the one-way cuts of links.  due: something must happen before time passes.
+ * `idle cuts`: within a tick, a link is cut only when that loses a message, or the
+ * acknowledgement of one.  An earlier cut has the same effect then, or none until time passes. */
+static void add_cuts(struct moves *moves, bool due) {
+    const struct explore_state *self = moves->state;
+    const uint8_t nodes = self->config->elect.nodes;
+    const bool every = !due || !reduces(self->config, REDUCE_CUTS);
+    /* A link is busy if a message is in flight on it, or will be acknowledged over it. */
+    struct node_set busy[EXPLORE_NODES_MAX] = { 0 }; /* [from] */
+    for (int i = 0; i < self->flight_count; i++) {
+        const struct message *message = &self->flight[i].message;
+        const uint8_t from = message->from, to = self->flight[i].to;
+        busy[from] = set_with(busy[from], to);
+        if (message->kind != MESSAGE_ACKNOWLEDGEMENT && !message->direct)
+            busy[to] = set_with(busy[to], from);
+    }
+
+    for (uint8_t from = 0; from < nodes; from++) {
+        for (uint8_t to = 0; to < nodes; to++) {
+            if (from == to || set_has(self->blocked[from], to))
+                continue;
+            if (every || set_has(busy[from], to))
+                add(moves, MOVE_CUT, from, to);
+        }
+    }
+}
+
+/* Adds the faults of nodes and links that the bounds still allow, and the repairs, which cost
+ * nothing.  due: something must happen before time passes. */
+static void add_faults(struct moves *moves, bool due) {
+    const struct explore_state *self = moves->state;
+    const uint8_t nodes = self->config->elect.nodes, *left = self->left;
+    bool cut = false;
+
+    for (uint8_t i = 0; i < nodes; i++) {
+        const struct explore_node *node = &self->node[i];
+        cut |= !set_is_empty(self->blocked[i]);
+        if (node->life == LIFE_DOWN)
+            add(moves, MOVE_REVIVE, i, 0);
+        else if (left[BOUND_KILLS] > 0)
+            add(moves, MOVE_KILL, i, 0);
+        if (node->life == LIFE_PAUSED)
+            add(moves, MOVE_RESUME, i, 0);
+        if (node->life != LIFE_UP)
+            continue;
+
+        const bool leads = elect_leads(&node->elect, local_us(self, i));
+        if (left[BOUND_RESIGNS] > 0 && leads)
+            add(moves, MOVE_RESIGN, i, 0);
+        if (left[BOUND_PAUSES] > 0)
+            add(moves, MOVE_PAUSE, i, 0);
+        /* Only a leader writes, so only it can pause between testing its lease and writing. */
+        if (left[BOUND_PAUSES] > 0 && leads)
+            add(moves, MOVE_PAUSE_BEFORE_WRITE, i, 0);
+    }
+
+    if (cut)
+        add(moves, MOVE_HEAL, 0, 0);
+    /* A partition begins only while no link is cut; one move heals all links. */
+    if (!cut && left[BOUND_PARTITIONS] > 0) {
+        /* every group with node 0, except the whole ring */
+        for (uint8_t group = 1; group < set_all(nodes).bits; group += 2)
+            add(moves, MOVE_PARTITION, group, 0);
+    }
+
+    if (left[BOUND_CUTS] > 0)
+        add_cuts(moves, due);
+}
+
+/* How many ticks the next passing of time takes: one, or with `time jump` all until something is
+ * due, if no fault can begin or end meanwhile.  At most 100, so that it fits into a move. */
+static uint8_t ticks_to_pass(const struct explore_state *self) {
+    const struct elect_config *config = &self->config->elect;
+    const int64_t tick_us = self->config->tick_us;
+    if (!reduces(self->config, REDUCE_JUMP) || self->flight_count > 0)
+        return 1;
+    if (!faults_are_spent(self))
+        return 1;
+
+    /* Only a whole, awake ring jumps: a revival, resumption or healing could come in any tick. */
+    int64_t next_us = self->now_us + 100 * tick_us;
+    for (uint8_t i = 0; i < config->nodes; i++) {
+        const struct explore_node *node = &self->node[i];
+        if (node->life != LIFE_UP || !set_is_empty(self->blocked[i]))
+            return 1;
+        const int64_t due_us = elect_deadline(&node->elect, config);
+        next_us = time_min(next_us, node_clock_cluster(&node->clock, due_us));
+    }
+
+    /* The next change of the active list is due, too.  The result is rounded up to whole ticks. */
+    if (config->policy == QUORUM_ACTIVE)
+        next_us = time_min(next_us, active_next_us(&self->active));
+    return (uint8_t)time_max(1, (next_us - self->now_us + tick_us - 1) / tick_us);
+}
+
+int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]) {
+    const struct elect_config *config = &self->config->elect;
+    struct moves moves = { .state = self, .out = out };
+    bool late = false, due = false; /* due: something must happen before time passes */
+    for (uint8_t i = 0; i < self->flight_count; i++) {
+        if (!can_arrive(self, i))
+            continue;
+
+        add_message_moves(&moves, i);
+        if (self->flight[i].late)
+            late = true;
+        else if (self->flight[i].rest == 0)
+            due = true;
+    }
+
+    for (uint8_t i = 0; i < config->nodes; i++) {
+        if (self->node[i].life != LIFE_UP)
+            continue;
+        if (elect_deadline(&self->node[i].elect, config) > local_us(self, i))
+            continue;
+        add(&moves, MOVE_TIMER, i, 0);
+        due = true;
+    }
+
+    if (config->policy == QUORUM_ACTIVE && active_next_us(&self->active) <= self->now_us) {
+        add(&moves, MOVE_LIST, 0, 0);
+        due = true;
+    }
+
+    /* Time that passes while a message is held back counts as a fault, for L1 (recovery). */
+    if (!due)
+        add(&moves, late ? MOVE_TICK_LATE : MOVE_TICK, ticks_to_pass(self), 0);
+    if (!due || !self->config->between_ticks)
+        add_faults(&moves, due);
+    return due ? order_reduce(self, out, moves.count) : moves.count;
+}
+
+/* ==== Making a move. */
+
+/* The context of one move while it is being made. */
+struct move_context {
+    struct explore_state *state;
+    struct move_log *log;
+    struct membership membership;
+    uint32_t cause_id;   /* of the message that is being handled */
+    enum move_kind kind; /* decides what becomes of an acknowledgement */
+};
+
+/* Appends an event to the log of the move, for the caller to fill in. */
+static struct event *next_event(const struct move_context *context) {
+    REQUIRE(context->log->count < MOVE_EVENTS_MAX);
+    return &context->log->event[context->log->count++];
+}
+
+/* ---- messages ---- */
+
+/* Logs that a message is sent.  No judge needs that, so only a complete log has it.  copy_of is
+ * the id of the message that it duplicates, or 0. */
+static void log_send(const struct move_context *context, const struct flight *flight,
+                     uint32_t copy_of) {
+    if (!context->log->complete)
+        return;
+
+    struct event *event = next_event(context);
+    make_event_send(event, context->state->now_us, &flight->message,
+                    (struct envelope){ flight->id, flight->to },
+                    &context->state->node[flight->message.origin].clock);
+    event->copy_of = copy_of;
+}
+
+/* Logs that a message arrives, if the log is to be complete. */
+static void log_deliver(const struct move_context *context, const struct flight *flight) {
+    if (!context->log->complete)
+        return;
+    make_event_deliver(next_event(context), context->state->now_us, &flight->message,
+                       (struct envelope){ flight->id, flight->to });
+}
+
+/* Logs that a message is lost, if the log is to be complete. */
+static void log_drop(const struct move_context *context, const struct flight *flight,
+                     enum drop_reason why) {
+    if (!context->log->complete)
+        return;
+
+    /* The drop is an event of the receiver. */
+    make_event_drop(next_event(context), context->state->now_us, &flight->message,
+                    (struct envelope){ flight->id, flight->to }, flight->to, why);
+}
+
+/* Puts a message in flight at this index.  If there is no space, the state is marked as
+ * unusable. */
+static void insert_flight(struct explore_state *self, int at, const struct flight *flight) {
+    if (self->flight_count == FLIGHTS_MAX) {
+        self->overflow = true;
+        return;
+    }
+
+    for (int i = self->flight_count++; i > at; i--)
+        self->flight[i] = self->flight[i - 1];
+    self->flight[at] = *flight;
+}
+
+/* Removes the flight at this index; the others keep their order. */
+static void remove_flight(struct explore_state *self, int at) {
+    self->flight_count--;
+    for (int i = at; i < self->flight_count; i++)
+        self->flight[i] = self->flight[i + 1];
+}
+
+/* Drops the messages to `to` that can no longer arrive.  With DROP_DOWN the node has died: that
+ * hits all but those held back, and `from` is ignored.  Else the link from `from` was cut. */
+static void drop_flights(const struct move_context *context, uint8_t from, uint8_t to,
+                         enum drop_reason why) {
+    for (int i = 0; i < context->state->flight_count; i++) {
+        const struct flight *flight = &context->state->flight[i];
+        /* For a cut link this includes the messages that are held back. */
+        const bool hit = why == DROP_DOWN ? !flight->late : flight->message.from == from;
+        if (flight->to != to || !hit)
+            continue;
+        log_drop(context, flight, why);
+        remove_flight(context->state, i--);
+    }
+}
+
+/* Delivers an acknowledgement at once if a reduction allows that.  Returns whether it did. */
+static bool take_ack(const struct move_context *context, const struct flight *ack) {
+    if (ack->late || !reduce_ack_at_once(context->state, ack->to, &ack->message))
+        return false;
+    log_deliver(context, ack);
+    /* This only ends the wait for that hop.  Unlike a whole step, it serves no timer. */
+    elect_answered(&context->state->node[ack->to].elect, &context->state->config->elect.timers,
+                   &ack->message, local_us(context->state, ack->to));
+    return true;
+}
+
+/* Sends a message.  It is dropped if its link is cut, its receiver is dead or has a full
+ * channel, or the move is one that loses the acknowledgement.  Else it goes in flight, unless it
+ * is an acknowledgement that can be taken at once. */
+static void send(const struct move_context *context, uint8_t from, uint8_t to,
+                 const struct message *message) {
+    struct explore_state *state = context->state;
+    const bool ack = message->kind == MESSAGE_ACKNOWLEDGEMENT;
+    struct flight flight = { .message = *message,
+                             .to = to,
+                             .rest = state->config->ticks.hop,
+                             .late = ack && context->kind == MOVE_DELIVER_LATE_ACK,
+                             .id = ++state->last_id };
+    int queued = 0; /* only a paused node's messages pile up */
+    for (int i = 0; state->node[to].life == LIFE_PAUSED && i < state->flight_count; i++)
+        queued += state->flight[i].to == to && !state->flight[i].late;
+
+    log_send(context, &flight, 0);
+    if (set_has(state->blocked[from], to))
+        log_drop(context, &flight, DROP_PARTITION);
+    else if (state->node[to].life == LIFE_DOWN)
+        log_drop(context, &flight, DROP_DOWN);
+    else if (queued >= state->config->channel)
+        log_drop(context, &flight, DROP_FULL);
+    else if (ack && context->kind == MOVE_DELIVER_LOST_ACK)
+        log_drop(context, &flight, DROP_LOSS);
+    else if (!ack || !take_ack(context, &flight))
+        insert_flight(state, state->flight_count, &flight);
+}
+
+/* ---- steps of a node ---- */
+
+/* The node, which must lead, tests its lease and prepares a write to the shared resource.  count
+ * numbers its writes in this term; a state has at most two. */
+static struct leader_write begin_leader_write(const struct move_context *context, uint8_t node,
+                                              uint32_t count) {
+    const struct explore_state *state = context->state;
+    /* A fresh schedule makes a write due at once, so the step fails only if the node does not
+     * lead. */
+    struct write_schedule write_schedule;
+    struct leader_write write;
+    leader_write_init(&write_schedule);
+    REQUIRE(leader_write_step(&write_schedule, &state->config->elect, &state->node[node].elect,
+                              local_us(state, node), &write));
+    write.count = count;
+    make_event_leader_write(next_event(context), state->now_us, &write);
+    return write;
+}
+
+/* The write reaches the shared resource, whose fence refuses terms below the highest it has
+ * seen. */
+static void finish_leader_write(const struct move_context *context, struct leader_write write) {
+    const bool accepted = fence_accepts(&context->state->fence, write.term);
+    make_event_write(next_event(context), context->state->now_us, &write, accepted,
+                     context->state->fence.highest);
+}
+
+/* Are these two hops or copies of one message?  The votes that it has gathered do not count. */
+static bool is_same_message(const struct message *a, const struct message *b) {
+    return a->kind == b->kind && a->origin == b->origin && a->term == b->term &&
+           a->sent_us == b->sent_us;
+}
+
+bool explore_forges(const struct effects *effects, uint8_t node, const struct message *taken,
+                    const struct waiting *waited, int count) {
+    for (int i = 0; i < effects->count; i++) {
+        const struct message *sent = &effects->v[i].message;
+        if (effects->v[i].kind != EFFECT_SEND || sent->kind != MESSAGE_HEARTBEAT)
+            continue;
+
+        bool known = sent->origin == node || (taken != NULL && is_same_message(sent, taken));
+        for (int k = 0; k < count && !known; k++)
+            known = is_same_message(sent, &waited[k].message);
+        if (!known)
+            return true;
+    }
+
+    return false;
+}
+
+/* Gives one input to the node's real election code and carries out the effects: sends its
+ * messages and logs its events.  `message` is for INPUT_MESSAGE, else NULL. */
+static void step(const struct move_context *context, uint8_t node, enum input_kind kind,
+                 const struct message *message) {
+    struct explore_state *state = context->state;
+    struct elect *elect = &state->node[node].elect;
+    struct input input = { .kind = kind,
+                           .now_us = local_us(state, node),
+                           .membership = context->membership };
+    struct effects effects;
+    struct waiting waited[WAITING_MAX]; /* a timeout sends these again */
+    const int waiting = kind == INPUT_TIME ? elect->waiting_count : 0;
+    memcpy(waited, elect->waiting, (size_t)waiting * sizeof waited[0]);
+    if (message != NULL)
+        input.message = *message;
+
+    elect_step(elect, &state->config->elect, &input, &effects);
+    /* A forged heartbeat is reported as a violation of S6 (known leader). */
+    context->log->forged |= explore_forges(&effects, node, message, waited, waiting);
+
+    bool leased = false;
+    for (const struct effect *effect = effects.v; effect < effects.v + effects.count; effect++) {
+        if (effect->kind == EFFECT_SEND) {
+            send(context, node, effect->to, &effect->message);
+            continue;
+        }
+
+        /* The judges of safety need only these effects.  Storing needs no work here: a kill
+         * leaves elect.hard_state as it is. */
+        const bool judged = effect->kind == EFFECT_ROLE || effect->kind == EFFECT_VOTE ||
+                            effect->kind == EFFECT_LEASE || effect->kind == EFFECT_FOLLOW ||
+                            effect->kind == EFFECT_RELEASE;
+        if (effect->kind == EFFECT_PERSIST || !(judged || context->log->complete))
+            continue;
+
+        /* The event carries the version of the active list, and, for a drop, the message's id.
+         * A hop of its own that the node gives up gets the id 0. */
+        const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
+        const bool own = effect->message.from == node; /* a replay finds the ids of these */
+        (void)make_event_effect(next_event(context), state->now_us, effect, node,
+                                &state->node[node].clock, listed ? state->active.version : 0,
+                                (struct envelope){ own ? 0 : context->cause_id, node });
+        if (effect->kind != EFFECT_LEASE)
+            continue;
+
+        /* The active list remembers the highest term granted, and lets no other node have it. */
+        active_granted(&state->active, effect->term);
+        leased = true;
+    }
+
+    /* A leader writes at once, but after its step: alone on a ring it may be granted two terms. */
+    if (leased)
+        finish_leader_write(context, begin_leader_write(context, node, 1));
+}
+
+/* Hands the flight at this index to its receiver. */
+static void deliver(struct move_context *context, int at) {
+    const struct flight flight = context->state->flight[at];
+    remove_flight(context->state, at);
+    log_deliver(context, &flight);
+    context->cause_id = flight.id;
+    step(context, flight.to, INPUT_MESSAGE, &flight.message);
+}
+
+/* Starts a node's election: with the term and vote that it had stored if it is revived, else
+ * with none. */
+static void start_node(const struct move_context *context, uint8_t node, bool revived) {
+    struct explore_node *self = &context->state->node[node];
+    const struct hard_state blank = { .term = 0, .voted = NODE_NONE };
+    struct effects effects;
+    /* Hop numbers go on from the last life, so that an old acknowledgement matches nothing.  The
+     * effects are ignored: at most they store what is in self->elect already. */
+    elect_start(&self->elect, &context->state->config->elect, node,
+                revived ? self->elect.hard_state : blank, self->elect.hop, self->clock.local_us,
+                &effects);
+    self->life = LIFE_UP;
+}
+
+/* Makes all the changes to the active list that are due; logs the list at least once. */
+static void update_list(const struct move_context *context) {
+    struct explore_state *state = context->state;
+    bool changed = false;
+    for (; active_advance(&state->active, state->now_us); changed = true)
+        make_event_membership(next_event(context), state->now_us, &state->active);
+    if (!changed)
+        make_event_membership(next_event(context), state->now_us, &state->active);
+}
+
+/* ---- faults ---- */
+
+/* Kills, revives, pauses or resumes the node `at`, or makes it resign, as the kind of the move
+ * says.  A write that a pause has held up reaches the resource when the node resumes; a kill loses
+ * it. */
+static void apply_node_fault(const struct move_context *context, uint8_t at) {
+    static const enum command_kind commands[MOVE_COUNT] = {
+        [MOVE_KILL] = COMMAND_KILL,     [MOVE_REVIVE] = COMMAND_REVIVE,
+        [MOVE_PAUSE] = COMMAND_PAUSE,   [MOVE_PAUSE_BEFORE_WRITE] = COMMAND_PAUSE,
+        [MOVE_RESUME] = COMMAND_RESUME, [MOVE_RESIGN] = COMMAND_RESIGN,
+    };
+    struct explore_state *state = context->state;
+    struct explore_node *node = &state->node[at];
+    const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
+    /* Every fault here ends a held write, except the pause that begins one. */
+    const bool held_write = node->holds_write;
+    node->holds_write = context->kind == MOVE_PAUSE_BEFORE_WRITE;
+
+    if (context->log->complete) {
+        struct command command = command_for(commands[context->kind], set_of(at));
+        command.before_write = node->holds_write;
+        make_event_command(next_event(context), state->now_us, &command);
+    }
+
+    if (context->kind == MOVE_KILL) {
+        /* A dead node is kept as a follower that waits for no hop.  The active list queues its
+         * removal, or on a revival its joining; update_list() makes what is due of that. */
+        node->life = LIFE_DOWN;
+        node->elect.waiting_count = 0;
+        node->elect.role = ROLE_FOLLOWER;
+        make_event(next_event(context), state->now_us, EVENT_STOP, at);
+        drop_flights(context, NODE_NONE, at, DROP_DOWN);
+        if (listed) {
+            active_killed(&state->active, at, state->now_us);
+            update_list(context);
+        }
+    } else if (context->kind == MOVE_REVIVE) {
+        start_node(context, at, true);
+        make_event_start(next_event(context), state->now_us, &node->elect, &node->clock,
+                         START_REVIVED);
+        if (listed) {
+            active_revived(&state->active, at, state->now_us);
+            update_list(context);
+        }
+    } else if (context->kind == MOVE_RESIGN) {
+        step(context, at, INPUT_RESIGN, NULL);
+    } else if (context->kind == MOVE_RESUME) {
+        if (context->log->complete)
+            make_event(next_event(context), state->now_us, EVENT_RESUME, at);
+        node->life = LIFE_UP;
+        /* Write 1 was made when the lease was granted; the one that was held up is write 2. */
+        const struct leader_write write = { .node = at, .term = node->write_term, .count = 2 };
+        if (held_write)
+            finish_leader_write(context, write);
+    } else {
+        /* What is left are the two kinds of pause. */
+        node->write_term = node->holds_write ? begin_leader_write(context, at, 2).term : 0;
+        if (context->log->complete)
+            make_event(next_event(context), state->now_us, EVENT_PAUSE, at);
+        node->life = LIFE_PAUSED;
+    }
+}
+
+/* Heals all links, cuts the link from move.a to move.b, or separates the nodes whose bits are in
+ * move.a from the rest.  What is in flight on a cut link is lost. */
+static void apply_link_fault(const struct move_context *context, struct move move) {
+    struct explore_state *state = context->state;
+    const uint8_t nodes = state->config->elect.nodes;
+    const struct node_set group = { move.a };
+    if (context->log->complete) {
+        struct command command = command_for(COMMAND_HEAL, SET_EMPTY);
+
+        if (move.kind == MOVE_CUT) {
+            command = (struct command){
+                .kind = COMMAND_CUT, .from = move.a, .to = move.b, .one_way = true
+            };
+        } else if (move.kind == MOVE_PARTITION) {
+            command.kind = COMMAND_PARTITION;
+            command.group_count = 2;
+            command.group[0] = group;
+            command.group[1] = set_minus(set_all(nodes), group);
+        }
+
+        make_event_command(next_event(context), state->now_us, &command);
+    }
+
+    if (move.kind == MOVE_HEAL) {
+        memset(state->blocked, 0, sizeof state->blocked);
+        return;
+    }
+
+    for (uint8_t from = 0; from < nodes; from++) {
+        for (uint8_t to = 0; to < nodes; to++) {
+            const bool cut = move.kind == MOVE_CUT ? from == move.a && to == move.b
+                                                   : set_has(group, from) != set_has(group, to);
+            if (!cut)
+                continue;
+            state->blocked[from] = set_with(state->blocked[from], to);
+            drop_flights(context, from, to, DROP_PARTITION);
+        }
+    }
+}
+
+/* ---- the whole move ---- */
+
+/* Advances the cluster's time and each node's clock, and shortens what messages may still
+ * travel. */
+static void pass_time(struct explore_state *self, int ticks) {
+    self->now_us += ticks * self->config->tick_us;
+    for (uint8_t i = 0; i < self->config->elect.nodes; i++) {
+        struct node_clock *clock = &self->node[i].clock;
+        clock->local_us = node_clock_local(clock, self->now_us);
+        clock->cluster_us = self->now_us;
+    }
+
+    for (int i = 0; i < self->flight_count; i++) {
+        struct flight *flight = &self->flight[i];
+        flight->rest = flight->rest > ticks ? (uint8_t)(flight->rest - ticks) : 0;
+    }
+}
+
+/* Delivers the messages in flight whose arrival need not be a move of its own.  The move may
+ * have spent the last fault or ended the wait for an overdue hop; then reductions apply to
+ * messages that were sent earlier. */
+static void take_idle_messages(struct move_context *context) {
+    struct explore_state *state = context->state;
+    context->kind = MOVE_DELIVER; /* only the move itself may lose an acknowledgement */
+    /* `safe hops`: ends the waits for acknowledgements that are sure to come in this tick. */
+    reduce_safe_hops(state);
+
+    /* `unused messages`: those that their receiver will drop without any effect. */
+    for (int i = 0; i < state->flight_count; i++) {
+        if (reduce_is_dead_message(state, &state->flight[i]))
+            deliver(context, i--);
+    }
+
+    /* While a fault may still strike a message on its way, acknowledgements that are in flight stay
+     * so. */
+    if (interruptions(state) != 0)
+        return;
+
+    for (int i = 0; i < state->flight_count; i++) {
+        const struct flight *flight = &state->flight[i];
+        if (flight->message.kind == MESSAGE_ACKNOWLEDGEMENT && take_ack(context, flight))
+            remove_flight(state, i--);
+    }
+}
+
+void explore_apply(struct explore_state *self, struct move move, struct move_log *log) {
+    /* the bound that a move uses up, plus one */
+    static const uint8_t costs[MOVE_COUNT] = {
+        [MOVE_KILL] = 1 + BOUND_KILLS,
+        [MOVE_PAUSE] = 1 + BOUND_PAUSES,
+        [MOVE_PAUSE_BEFORE_WRITE] = 1 + BOUND_PAUSES,
+        [MOVE_LOSE] = 1 + BOUND_LOSSES,
+        [MOVE_DELIVER_LOST_ACK] = 1 + BOUND_LOSSES,
+        [MOVE_DOUBLE] = 1 + BOUND_DUPLICATES,
+        [MOVE_HOLD] = 1 + BOUND_LATE,
+        [MOVE_DELIVER_LATE_ACK] = 1 + BOUND_LATE,
+        [MOVE_PARTITION] = 1 + BOUND_PARTITIONS,
+        [MOVE_CUT] = 1 + BOUND_CUTS,
+        [MOVE_RESIGN] = 1 + BOUND_RESIGNS,
+    };
+    const struct elect_config *config = &self->config->elect;
+    struct move_context context = { .state = self, .log = log, .kind = (enum move_kind)move.kind };
+    /* What nodes are told of the membership; under other policies it is all nodes, for ever. */
+    if (config->policy == QUORUM_ACTIVE)
+        context.membership = active_membership(&self->active);
+    else
+        context.membership = (struct membership){ .members = set_all(config->nodes) };
+
+    log->count = 0;
+    log->forged = false;
+    if (costs[move.kind] > 0)
+        self->left[costs[move.kind] - 1]--;
+
+    switch (move.kind) {
+    case MOVE_DELIVER:
+    case MOVE_DELIVER_LOST_ACK:
+    case MOVE_DELIVER_LATE_ACK:
+        deliver(&context, move.a);
+        break;
+    case MOVE_TIMER:
+        step(&context, move.a, INPUT_TIME, NULL);
+        break;
+    case MOVE_LIST:
+        update_list(&context);
+        break;
+    case MOVE_TICK:
+    case MOVE_TICK_LATE:
+        pass_time(self, move.a);
+        break;
+    case MOVE_HOLD:
+        self->flight[move.a].late = true;
+        break;
+    case MOVE_LOSE:
+        log_drop(&context, &self->flight[move.a], DROP_LOSS);
+        remove_flight(self, move.a);
+        break;
+    case MOVE_DOUBLE: {
+        /* The copy goes right behind the original, on the same link. */
+        struct flight copy = self->flight[move.a];
+        copy.id = ++self->last_id;
+        insert_flight(self, move.a + 1, &copy);
+        log_send(&context, &copy, self->flight[move.a].id);
+        break;
+    }
+    case MOVE_PARTITION:
+    case MOVE_CUT:
+    case MOVE_HEAL:
+        apply_link_fault(&context, move);
+        break;
+    default:
+        apply_node_fault(&context, move.a);
+        break;
+    }
+
+    take_idle_messages(&context);
+}
+
+void explore_start(struct explore_state *self, const struct explore_config *config, uint64_t index,
+                   struct move_log *log) {
+    /* The lowest bits of the index choose fast or slow clocks, and the rest the nodes' local
+     * states, as far as the config asks for either. */
+    const struct elect_config *elect = &config->elect;
+    const struct move_context context = { .state = self, .log = log };
+    memset(self, 0, sizeof *self);
+    self->config = config;
+    /* No lease has been granted yet, and all faults are left. */
+    self->grants.highest_node = NODE_NONE;
+    memcpy(self->left, config->bound, sizeof self->left);
+    active_init(&self->active, elect->nodes, &elect->timers, elect->broken);
+    log->count = 0;
+    log->forged = false;
+    if (log->complete && elect->policy == QUORUM_ACTIVE)
+        update_list(&context);
+
+    for (uint8_t i = 0; config->drift && i < elect->nodes; i++, index /= 2)
+        self->node[i].clock.ppm = index % 2 != 0 ? DRIFT_PPM : -DRIFT_PPM;
+    for (uint8_t i = 0; i < elect->nodes; i++) {
+        struct explore_node *node = &self->node[i];
+        start_node(&context, i, false);
+
+        /* the first tick is empty, so that faults can come before the first election */
+        if (config->between_ticks)
+            node->elect.vote_until_us += config->unit_us;
+        if (config->any)
+            explore_any_state(config, &index, &node->elect);
+
+        make_event_start(next_event(&context), 0, &node->elect, &node->clock, START_FIRST);
+    }
+}
+
+void explore_copy(struct explore_state *to, const struct explore_state *from) {
+    /* This relies on the layout: flight[] and node[] are the last members of a state, `elect` is
+     * the last of a node, and waiting[] the last of that. */
+    memcpy(to, from,
+           offsetof(struct explore_state, flight) + from->flight_count * sizeof from->flight[0]);
+    for (int i = 0; i < from->config->elect.nodes; i++) {
+        const struct explore_node *node = &from->node[i];
+        memcpy(&to->node[i], node,
+               offsetof(struct explore_node, elect.waiting) +
+                   node->elect.waiting_count * sizeof node->elect.waiting[0]);
+    }
+}

@@ -1,0 +1,16 @@
+/* A state of the built-in election as canonical bytes, and back. */
+#pragma once
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_state.h"
+
+/* Writes the canonical bytes of a normalized state whose unit is EXPLORE_UNIT_US.  Returns their
+ * number, or 0 if the state has overflowed or its terms are too far apart. */
+size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]);
+
+/* Rebuilds a state from what pack_state() wrote.  The state borrows the config. */
+void unpack_state(const uint8_t *data, size_t bytes, const struct explore_config *config,
+                  struct explore_state *out);

@@ -1,0 +1,414 @@
+/* Reductions: what need not be explored.  tests/unit/harness/model_checker_reductions.c turns each
+ * one off and compares the states that are reached; explore_search.c beside it compares the
+ * verdicts.
+ *
+ * `acks`: an acknowledgement arrives at once when nothing can come in between: its receiver is
+ * awake and waits long enough, and no partition or pause may begin.  All it does is take a hop off
+ * a waiting list.  Whatever else is due there is a move of its own, and so is losing the
+ * acknowledgement or holding it back.  It overtakes earlier messages on its link, so a few states
+ * are reached that the full exploration lacks, but none is missed.  If a cut is left, the link must
+ * be empty: then that cut can as well come before the acknowledgement is sent.
+ *
+ * `unused acks`: an acknowledgement that no hop waits for is not kept when it changes nothing: its
+ * receiver is awake and must take it within the tick.
+ *
+ * `unused messages`: a message is not kept when it has no effect and no node waits for it: its
+ * receiver is bound or the better candidate, or it returns too late.  None of this changes
+ * before time passes, unless a node resigns.
+ *
+ * `safe hops`: a wait is forgotten when nothing can keep its acknowledgement from arriving in this
+ * tick.  Once no fault is left and all further hops of a node are like that, so are its backoff and
+ * the times of its hops.  These waits are kept:
+ *   - one that is already overdue: it may be given up before its acknowledgement comes;
+ *   - that for a resignation: the time allowed for a handover depends on it.
+ *
+ * `order of hops`: no rule cares which hop has waited longest, so they are sorted.
+ *
+ * `time jump` and `idle cuts` are in moves.c, `relative terms` in pack.c, `order of steps` in
+ * partial_order.c.  Symmetry between nodes cannot be used: their names are their priorities.
+ */
+#include "harness/model_checker/reduce.h"
+
+#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_state.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/network/node_clock.h"
+
+/* The node that sent the hop which this message is, or acknowledges. */
+static uint8_t hop_sender(const struct flight *flight) {
+    return flight->message.kind == MESSAGE_ACKNOWLEDGEMENT ? flight->to : flight->message.from;
+}
+
+/* The index of a hop in the node's waiting list, or -1. */
+static int find_hop(const struct explore_state *self, uint8_t node, uint32_t hop) {
+    const struct elect *elect = &self->node[node].elect; /* a dead node has an empty list */
+    for (int i = 0; i < elect->waiting_count; i++) {
+        if (elect->waiting[i].message.hop == hop)
+            return i;
+    }
+    return -1;
+}
+
+/* Has any hop that the node waits for reached its timeout? */
+static bool hop_is_overdue(const struct explore_state *self, uint8_t node) {
+    const struct elect *elect = &self->node[node].elect;
+    for (int i = 0; i < elect->waiting_count; i++) {
+        if (elect->waiting[i].deadline_us <= local_us(self, node))
+            return true;
+    }
+    return false;
+}
+
+bool reduce_release_may_come(const struct explore_state *self) {
+    if (self->left[BOUND_RESIGNS] != 0)
+        return true;
+    if (self->config->bound[BOUND_RESIGNS] == 0)
+        return false;
+
+    for (int i = 0; i < self->flight_count; i++) {
+        if (self->flight[i].message.kind == MESSAGE_RESIGNATION)
+            return true;
+    }
+
+    for (int i = 0; i < self->config->elect.nodes; i++) {
+        const struct elect *elect = &self->node[i].elect;
+        for (int k = 0; k < elect->waiting_count; k++) {
+            if (elect->waiting[k].message.kind == MESSAGE_RESIGNATION)
+                return true;
+        }
+    }
+
+    return false;
+}
+
+/* ---- acknowledgements and other messages that need not be in flight ---- */
+
+/* Can the node take any acknowledgement now, without noticing anything else? */
+static bool is_ready_for_ack(const struct explore_state *self, uint8_t node) {
+    const struct elect_config *config = &self->config->elect;
+    const struct elect *elect = &self->node[node].elect;
+    const int64_t now_us = local_us(self, node);
+    /* With a backoff, a timely acknowledgement would also reset that, which is a further effect. */
+    if (self->node[node].life != LIFE_UP || elect->backoff > 0)
+        return false;
+
+    /* Taking it is a step, in which the timer of its role (stepping down, a heartbeat, a pre-vote)
+     * would come before an overdue hop is given up. */
+    if (hop_is_overdue(self, node) && elect_role_deadline(elect, config) <= now_us)
+        return false;
+
+    /* A slow acknowledgement raises its backoff and a timely one ends that: order matters. */
+    for (int i = 0; has_slow_hops(self->config) && i < self->flight_count; i++) {
+        const struct message *message = &self->flight[i].message;
+        if (hop_sender(&self->flight[i]) != node || message->direct)
+            continue;
+        if (message->tried_us < now_us - config->timers.hop_timeout_us)
+            return false;
+    }
+
+    return true;
+}
+
+bool reduce_ack_ends_wait(const struct explore_state *self, uint8_t node,
+                          const struct message *hop) {
+    const struct explore_config *config = self->config;
+    const unsigned faults = interruptions(self);
+    if (!reduces(config, REDUCE_ACKS))
+        return false;
+    if ((faults & (1u << BOUND_PAUSES | 1u << BOUND_PARTITIONS)) != 0)
+        return false;
+
+    const int at = find_hop(self, node, hop->hop);
+    if (at < 0 || !is_ready_for_ack(self, node))
+        return false;
+
+    const struct waiting *wait = &self->node[node].elect.waiting[at];
+    /* A cut may be left only if it is the last, no link is cut yet, and the link back is empty. */
+    if ((faults & 1u << BOUND_CUTS) != 0 &&
+        (config->ticks.hop > 0 || !has_one_cut_left(self) || has_flight(self, wait->to, node)))
+        return false;
+
+    /* The wait must outlast the acknowledgement's way, which takes up to ticks.hop ticks.  Twice
+     * that is enough even on the fastest clock. */
+    return wait->deadline_us > local_us(self, node) + config->ticks.hop * 2 * config->tick_us;
+}
+
+/* Could a message take time?  Then something may be due, or its receiver frozen, when it comes. */
+static bool may_take_time(const struct explore_state *self) {
+    return self->config->ticks.hop > 0 ||
+           (interruptions(self) & (1u << BOUND_LATE | 1u << BOUND_PAUSES)) != 0;
+}
+
+bool reduce_ack_at_once(const struct explore_state *self, uint8_t node, const struct message *hop) {
+    if (reduce_ack_ends_wait(self, node, hop))
+        return true;
+    /* Timely: within the timeout, so that it cannot raise the node's backoff. */
+    return reduces(self->config, REDUCE_UNUSED_ACKS) && !may_take_time(self) &&
+           local_us(self, node) - hop->tried_us <= self->config->elect.timers.hop_timeout_us &&
+           find_hop(self, node, hop->hop) < 0 && is_ready_for_ack(self, node);
+}
+
+bool reduce_stays_bound(const struct explore_state *self, uint8_t node) {
+    const struct elect *elect = &self->node[node].elect;
+    const int64_t now_us = local_us(self, node);
+    if (self->node[node].life != LIFE_UP || elect_free(elect, now_us))
+        return false;
+    return elect->role == ROLE_FOLLOWER ||
+           elect_role_deadline(elect, &self->config->elect) > now_us;
+}
+
+bool reduce_message_ends(const struct explore_state *self, const struct message *message,
+                         uint8_t node) {
+    const struct elect_config *config = &self->config->elect;
+    const struct elect *elect = &self->node[node].elect;
+    if (self->node[node].life != LIFE_UP || config->broken.bits != 0)
+        return false;
+
+    /* any step would serve a timer that is due */
+    const bool bound = reduce_stays_bound(self, node), returned = message->origin == node;
+    if (!bound && elect_role_deadline(elect, config) <= local_us(self, node))
+        return false;
+
+    const uint32_t term = elect->hard_state.term;
+    const bool follower = elect->role == ROLE_FOLLOWER, old = message->term < term;
+    /* A pre-vote ends at a bound node, at a better candidate (a lower number), and at its
+     * origin if that is not collecting direct answers.  Hops take no time here, so rule 2 has no
+     * grace period. */
+    if (message->kind == MESSAGE_PRE_VOTE) {
+        /* A node that has resigned lets worse candidates pass. */
+        const bool worse = message->origin > node && !elect->resigned;
+        return bound || worse || (returned && set_is_empty(elect->answers));
+    }
+
+    /* Another's heartbeat is passed on round the ring; a direct one gets no answer from a node
+     * that cannot vote for it. */
+    if (!returned)
+        return message->direct && bound && (elect->hard_state.voted != message->origin || old);
+
+    /* Its own heartbeat is useless once it has stepped down or left that term, unless it asks
+     * for a higher term. */
+    return (follower && bound) ||
+           (message->need <= term && (old || (follower && message->term == term)));
+}
+
+bool reduce_is_dead_message(const struct explore_state *self, const struct flight *flight) {
+    const struct message *message = &flight->message;
+    if (message->kind == MESSAGE_ACKNOWLEDGEMENT || flight->late)
+        return false;
+    if (!reduces(self->config, REDUCE_UNUSED_MESSAGES) || may_take_time(self))
+        return false;
+    if (reduce_release_may_come(self) || !reduce_message_ends(self, message, flight->to))
+        return false;
+
+    /* If it is acknowledged, its sender must take that at once and not be killed before. */
+    return message->direct ||
+           (interruptions(self) == 0 && !set_has(self->blocked[flight->to], message->from) &&
+            reduce_ack_at_once(self, message->from, message));
+}
+
+/* Without a further fault, is a hop acknowledged within its tick? */
+static bool is_reliable(const struct explore_state *self, uint8_t from, uint8_t to) {
+    return self->node[to].life == LIFE_UP && !set_has(self->blocked[from], to) &&
+           !set_has(self->blocked[to], from);
+}
+
+/* Are all hops reliable that the node can still make?  They go to its successor, or to the
+ * successor of a node that it gives up on. */
+static bool has_safe_hops(const struct explore_state *self, uint8_t node) {
+    const uint8_t *next = self->config->elect.next;
+    const struct elect *elect = &self->node[node].elect;
+    bool safe = is_reliable(self, node, next[node]);
+
+    for (int i = 0; i < elect->waiting_count && safe; i++) {
+        /* After giving up a hop the node tries the next one round the ring.  If that is itself,
+         * no link is used. */
+        const uint8_t to = next[elect->waiting[i].to];
+        safe = to == node || is_reliable(self, node, to);
+    }
+
+    return safe;
+}
+
+void reduce_safe_hops(struct explore_state *self) {
+    const struct explore_config *config = self->config;
+    const unsigned faults = interruptions(self);
+    struct flight *const end = self->flight + self->flight_count;
+    if (!reduces(config, REDUCE_SAFE_HOPS) || config->ticks.hop > 0)
+        return;
+    /* Any fault but a kill could lose or delay the acknowledgement. */
+    if ((faults & ~(1u << BOUND_KILLS)) != 0)
+        return;
+
+    for (const struct flight *flight = self->flight; flight < end; flight++) {
+        const uint8_t sender = hop_sender(flight);
+        struct elect *elect = &self->node[sender].elect;
+        /* A direct message has no wait, a late one may not arrive in this tick, and a sender
+         * that is not up cannot take the acknowledgement. */
+        if (flight->message.direct || flight->late || self->node[sender].life != LIFE_UP)
+            continue;
+
+        /* A flight to the hop's sender is the acknowledgement, which a kill cannot stop.  Any
+         * other is the hop itself: it is safe only if no kill is left and its receiver can
+         * answer. */
+        if (flight->to != sender && (faults != 0 || !is_reliable(self, sender, flight->to)))
+            continue;
+
+        const int at = find_hop(self, sender, flight->message.hop);
+        if (at < 0 || elect->waiting[at].deadline_us <= local_us(self, sender))
+            continue;
+
+        /* A wait for a resignation stays, but with one deadline for all such states. */
+        elect->waiting[at].deadline_us =
+            local_us(self, sender) + config->elect.timers.hop_timeout_us;
+        if (elect->waiting[at].message.kind == MESSAGE_RESIGNATION)
+            continue;
+
+        /* The list has no order, so the last hop fills the gap.  Its unused entries must be
+         * zero. */
+        elect->waiting[at] = elect->waiting[--elect->waiting_count];
+        elect->waiting[elect->waiting_count] = (struct waiting){ 0 };
+    }
+
+    /* Without slow hops there is no backoff, and times of sending are not kept.  While any fault
+     * at all is left (faults_are_spent() is false), a later hop may be slow, so both still
+     * matter. */
+    if (!has_slow_hops(config) || !faults_are_spent(self))
+        return;
+
+    for (uint8_t node = 0; node < config->elect.nodes; node++) {
+        uint8_t *backoff = &self->node[node].elect.backoff;
+        if (*backoff > 0 && has_safe_hops(self, node))
+            *backoff = 0;
+    }
+
+    /* A hop's time of sending only serves to raise its sender's backoff, so it is set to now. */
+    for (struct flight *flight = self->flight; flight < end; flight++) {
+        const uint8_t sender = hop_sender(flight);
+        const int64_t now_us = local_us(self, sender);
+        if (flight->message.direct || flight->message.tried_us == now_us)
+            continue;
+        if (has_safe_hops(self, sender))
+            flight->message.tried_us = now_us;
+    }
+}
+
+/* ---- what matters of a message ---- */
+
+struct essence essence_of_message(const struct explore_state *state,
+                                  const struct message *message) {
+    const struct explore_config *config = state->config;
+    struct essence essence = { .votes = message->votes.bits };
+    if (message->kind != MESSAGE_HEARTBEAT)
+        return essence;
+
+    const struct elect *origin = &state->node[message->origin].elect; /* a follower, if dead */
+    const bool may_grant =
+        origin->role != ROLE_FOLLOWER && origin->hard_state.term == message->term;
+    /* A broken rule may let the origin return to that term; then the heartbeat still matters. */
+    if (!may_grant && terms_only_rise(config))
+        return (struct essence){ 0 };
+
+    /* A lease counts from the sending of its heartbeat (sent_us), on the clock of its origin. */
+    const int64_t left_us =
+        message->sent_us + config->elect.timers.lease_us - local_us(state, message->origin);
+    if (left_us <= 0)
+        return essence;
+
+    /* dividing by a constant is faster, and this is done for every message of every state */
+    const int64_t units =
+        config->unit_us == EXPLORE_UNIT_US ? left_us / EXPLORE_UNIT_US : left_us / config->unit_us;
+    REQUIRE(units <= UINT8_MAX);
+    essence.left = (uint8_t)units;
+    return essence;
+}
+
+struct essence essence_of_flight(const struct explore_state *state, const struct flight *flight) {
+    const struct explore_config *config = state->config;
+    const struct message *message = &flight->message;
+    const uint8_t sender = hop_sender(flight);
+    struct essence essence = { 0 };
+    if (message->kind != MESSAGE_ACKNOWLEDGEMENT)
+        essence = essence_of_message(state, message);
+
+    /* Places count from 1; a hop that nobody waits for (-1) gets 0. */
+    essence.place =
+        message->direct ? PLACE_DIRECT : (uint8_t)(find_hop(state, sender, message->hop) + 1);
+    if (message->direct || !has_slow_hops(config))
+        return essence;
+
+    /* the backoff ends at the interval of heartbeats, so all longer delays are alike */
+    const int64_t age_us = local_us(state, sender) - message->tried_us;
+    essence.age = (uint8_t)(time_min(age_us, config->elect.timers.heartbeat_us) / config->unit_us);
+    return essence;
+}
+
+uint64_t essence_key(const struct explore_state *state, const struct flight *flight) {
+    const struct message *message = &flight->message;
+    const struct essence essence = essence_of_flight(state, flight);
+    /* The widths suffice for the explorer's five nodes.  Of terms only the low 12 bits are used:
+     * those of one state lie close together. */
+    return (uint64_t)message->from << 60 | (uint64_t)flight->to << 56 |
+           (uint64_t)message->kind << 54 | (uint64_t)message->origin << 50 |
+           (uint64_t)(message->term & 4095) << 38 | (uint64_t)(message->need & 4095) << 26 |
+           (uint64_t)(essence.votes & 31) << 21 | (uint64_t)essence.place << 16 |
+           (uint64_t)essence.age << 8 | essence.left;
+}
+
+/* ---- the normal form ---- */
+
+/* Messages are sorted by link, and keep their order on it.  Late ones come last, by content. */
+static bool sorts_after(const struct explore_state *self, const struct flight *a,
+                        const struct flight *b) {
+    if (a->late != b->late)
+        return a->late;
+    if (a->late)
+        return essence_key(self, a) > essence_key(self, b);
+    return (a->message.from << 4 | a->to) > (b->message.from << 4 | b->to);
+}
+
+/* Can a dead node's vote still affect a verdict?  Not if it has ended or is for nobody, nor
+ * once the node it was given to leads with a lease that ends later. */
+static bool vote_matters(const struct explore_state *self, const struct explore_node *dead) {
+    if (elect_free(&dead->elect, dead->clock.local_us))
+        return false;
+    if (dead->elect.hard_state.voted == NODE_NONE)
+        return false;
+
+    const struct explore_node *leader = &self->node[dead->elect.hard_state.voted];
+    return leader->elect.role != ROLE_LEADER ||
+           node_clock_cluster(&leader->clock, leader->elect.lease_us) <=
+               node_clock_cluster(&dead->clock, dead->elect.vote_until_us);
+}
+
+void reduce_normalize(struct explore_state *self) {
+    reduce_safe_hops(self);
+    for (int n = 0; n < self->config->elect.nodes; n++) {
+        struct explore_node *node = &self->node[n];
+        struct waiting *list = node->elect.waiting;
+        if (node->life == LIFE_DOWN && !vote_matters(self, node))
+            node->elect.vote_until_us = TIME_PAST;
+
+        /* `order of hops`: an insertion sort by kind and origin, the order in which the node
+         * gives up overdue hops anyway. */
+        for (int i = 1; i < node->elect.waiting_count && reduces(self->config, REDUCE_HOPS); i++) {
+            const struct waiting hop = list[i];
+            int at = i;
+            for (; at > 0 && waiting_precedes(&hop, &list[at - 1]); at--)
+                list[at] = list[at - 1];
+            list[at] = hop;
+        }
+    }
+
+    for (int i = 1; i < self->flight_count; i++) {
+        const struct flight flight = self->flight[i];
+        int at = i;
+        for (; at > 0 && sorts_after(self, &self->flight[at - 1], &flight); at--)
+            self->flight[at] = self->flight[at - 1];
+        self->flight[at] = flight;
+    }
+}

@@ -1,0 +1,654 @@
+/* Breadth-first search over any model, and the set of visited states.
+ *
+ * A level is all states at one distance from the start.  It is a queue of memory blocks, which
+ * workers (threads) take one at a time.  To expand a state is to have the model make its
+ * successors.  They wait in the worker's batch, and are then looked up in a hash table by their
+ * fingerprint, a 64-bit hash.  A new state gets a number, which indexes the arrays of fingerprints,
+ * parents and facts (its fault-free moves, or edges, for judging liveness).
+ */
+#include "harness/model_checker/search.h"
+
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "harness/model_checker/search_graph.h"
+#include "core/base/require.h"
+
+#if defined(__linux__)
+#include <sys/mman.h>
+#endif
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
+enum {
+    FIRST_SLOTS = 1 << 16,
+    HUGE_PAGE = 1 << 21,
+    PAGES_MAX = 1 << 15, /* 64 GB hold the most states that can have a number */
+    BATCH = 128,         /* successors that a worker collects before it inserts them */
+    PREFETCH = 16,       /* how far ahead of its use an element is fetched */
+    NUMBERS_TAKEN = 256, /* by a worker at a time */
+    EDGES_TAKEN = 1 << 14,
+    GO_ON_STATES = 250000, /* in search of a shorter path than the scout's */
+};
+
+struct search_worker {
+    _Alignas(64) struct search *search; /* in cache lines of its own */
+    struct successors batch;
+    size_t batch_max;   /* less than BATCH when the limit on states is near */
+    size_t model_bytes; /* as last seen */
+    struct range {
+        uint32_t next, end;
+    } numbers, edges;       /* taken, but not used yet */
+    struct blocks found;    /* states of the next level */
+    struct blocks deferred; /* states of this level that must be expanded alone */
+    pthread_t thread;
+};
+
+/* In a block, this precedes the bytes of a state. */
+struct queued_state {
+    uint32_t number, bytes;
+};
+
+uint64_t search_fingerprint(const void *state, size_t bytes) {
+    const uint64_t low = XXH3_128bits(state, bytes).low64;
+    return low == 0 ? 1 : low;
+}
+
+/* Stops the search; the first limit reached is the one reported.  Requires the lock, or that no
+ * other thread runs. */
+static void reach_limit(struct search *self, enum search_limit limit) {
+    if (self->stats.limit == LIMIT_NONE)
+        self->stats.limit = limit;
+    self->stop = true;
+}
+
+bool search_poll(struct search *self) {
+    const struct search_limits *limits = self->limits;
+    const size_t bytes =
+        (size_t)self->pages * HUGE_PAGE + (self->model->bytes != NULL ? *self->model->bytes : 0);
+    if (bytes > self->stats.bytes)
+        self->stats.bytes = bytes;
+    if (search_is_interrupted(limits))
+        reach_limit(self, LIMIT_INTERRUPT);
+    if (bytes > limits->memory_max)
+        reach_limit(self, LIMIT_MEMORY);
+
+    return self->stats.limit == LIMIT_NONE;
+}
+
+/* ---- blocks ---- */
+
+/* Moves all of `from` to the end of `to`. */
+static void blocks_join(struct blocks *to, struct blocks *from) {
+    if (from->first == NULL)
+        return;
+    if (to->first == NULL)
+        to->first = from->first;
+    else
+        to->last->next = from->first;
+
+    to->last = from->last;
+    from->first = NULL;
+    from->last = NULL;
+}
+
+/* Removes the first block of a queue and returns it, or NULL if the queue is empty. */
+static struct search_block *blocks_take(struct blocks *self) {
+    struct search_block *block = self->first;
+    if (block == NULL)
+        return NULL;
+    self->first = block->next;
+    block->next = NULL;
+    return block;
+}
+
+/* Returns a spare block; if there is none, cuts a new huge page into blocks first.  Returns NULL
+ * at a limit.  Requires the lock. */
+static struct search_block *new_block(struct search *self) {
+    if (self->spare.first != NULL)
+        return blocks_take(&self->spare);
+    uint8_t *page = self->pages < self->pages_max ? aligned_alloc(HUGE_PAGE, HUGE_PAGE) : NULL;
+    if (page == NULL) {
+        reach_limit(self, LIMIT_MEMORY);
+        return NULL;
+    }
+#if defined(__linux__) && defined(MADV_HUGEPAGE)
+    /* random access to gigabytes is bound by address translation */
+    (void)madvise(page, HUGE_PAGE, MADV_HUGEPAGE);
+#endif
+    /* pointers[] begins with the pages, for search_close() to free. */
+    self->pointers[self->pages++] = page;
+    for (size_t at = 0; at < HUGE_PAGE; at += BLOCK_BYTES) {
+        struct search_block *block = (void *)(page + at);
+        block->next = NULL;
+        blocks_join(&self->spare, &(struct blocks){ block, block });
+    }
+    return search_poll(self) ? blocks_take(&self->spare) : NULL;
+}
+
+bool search_grow(struct search *self, enum search_array array, uint32_t count) {
+    while ((uint64_t)self->blocks[array] * (BLOCK_BYTES / element_bytes[array]) < count) {
+        struct search_block *block = new_block(self);
+        if (block == NULL)
+            return false;
+        self->block[array][self->blocks[array]++] = memset(block, 0, BLOCK_BYTES);
+    }
+
+    return true;
+}
+
+/* Reserves the next `count` elements of an array for one worker, which then fills them without
+ * the lock.  Elements of ARRAY_FINGERPRINTS are state numbers, so the other arrays by number grow
+ * with it.  Returns false at a limit. */
+static bool reserve(struct search *self, enum search_array array, uint32_t count,
+                    struct range *out) {
+    pthread_mutex_lock(&self->lock);
+    const struct range range = { self->taken[array], self->taken[array] + count };
+    const bool numbers = array == ARRAY_FINGERPRINTS;
+    /* With at most 2^31 state numbers, the table's size still fits into 32 bits. */
+    if (range.end > (numbers ? INT32_MAX : UINT32_MAX - count))
+        reach_limit(self, LIMIT_STATES);
+
+    /* range.end is not above range.next if the sum has wrapped round.  Facts exist only if edges
+     * are kept. */
+    const bool taken =
+        range.end > range.next && search_grow(self, array, range.end) &&
+        (!numbers || search_grow(self, ARRAY_PARENTS, range.end)) &&
+        (!numbers || !self->model->keep_edges || search_grow(self, ARRAY_FACTS, range.end));
+    if (taken) {
+        *out = range;
+        self->taken[array] = range.end;
+    }
+
+    pthread_mutex_unlock(&self->lock);
+    return taken;
+}
+
+/* Appends a state, behind its record, to a worker's queue.  Returns false if memory runs out. */
+static bool enqueue(struct search *self, struct blocks *queue, struct queued_state record,
+                    const uint8_t *state) {
+    const uint32_t bytes = (uint32_t)sizeof record + record.bytes;
+    if (queue->first == NULL || sizeof *queue->last + queue->last->used + bytes > BLOCK_BYTES) {
+        pthread_mutex_lock(&self->lock);
+        struct search_block *block = new_block(self);
+        pthread_mutex_unlock(&self->lock);
+        if (block == NULL)
+            return false;
+
+        block->used = 0;
+        block->done = 0;
+        blocks_join(queue, &(struct blocks){ block, block });
+    }
+
+    uint8_t *at = queue->last->data + queue->last->used;
+    memcpy(at, &record, sizeof record);
+    memcpy(at + sizeof record, state, record.bytes);
+    queue->last->used += bytes;
+    return true;
+}
+
+/* ---- the set of visited states ---- */
+
+/* The high bits of a fingerprint choose its slot; the slot holds some of the low ones. */
+static uint32_t first_slot(const struct search *self, uint64_t fingerprint) {
+    return (uint32_t)((fingerprint >> 32) * self->slots >> 32);
+}
+
+static _Atomic uint32_t *slot_at(const struct search *self, uint32_t index) {
+    return search_at(self, ARRAY_SLOTS, index);
+}
+
+/* Could the table overflow if every thread inserted one more batch? */
+static bool is_crowded(const struct search *self) {
+    /* A batch can exceed BATCH by the successors of one state, and numbers are reserved
+     * NUMBERS_TAKEN at a time.  The limit is 80 % of the slots. */
+    const uint64_t more = BATCH + self->model->successors_max + NUMBERS_TAKEN;
+    return self->taken[ARRAY_FINGERPRINTS] + (uint64_t)self->threads * more > self->slots / 10 * 8;
+}
+
+/* If the table is crowded, makes it half as large again until it is not, and fills it anew from
+ * the fingerprints.  Requires that no other thread runs. */
+static void grow_table(struct search *self) {
+    self->crowded = false;
+    if (!is_crowded(self))
+        return;
+
+    for (uint32_t i = 0; i < self->blocks[ARRAY_SLOTS]; i++)
+        memset(self->block[ARRAY_SLOTS][i], 0, BLOCK_BYTES);
+    while (is_crowded(self))
+        self->slots += self->slots == 0 ? FIRST_SLOTS : self->slots / 2;
+    if (!search_grow(self, ARRAY_SLOTS, self->slots))
+        return;
+
+    /* Enough low bits for any number + 1, since there are fewer numbers than slots. */
+    self->number_mask = UINT32_MAX >> __builtin_clz(self->slots);
+
+    /* This can take long, so the limits are checked every POLL_STEPS states. */
+    const uint32_t numbers = self->taken[ARRAY_FINGERPRINTS];
+    for (uint32_t i = 0; i < numbers && (i % POLL_STEPS != 0 || search_poll(self)); i++) {
+        const uint32_t ahead = i + 2 * PREFETCH < numbers ? i + 2 * PREFETCH : i;
+        __builtin_prefetch(
+            search_at(self, ARRAY_SLOTS, first_slot(self, fingerprint_of(self, ahead))));
+        const uint64_t fingerprint = fingerprint_of(self, i);
+        if (fingerprint == 0)
+            continue;
+
+        uint32_t at = first_slot(self, fingerprint);
+        while (*slot_at(self, at) != 0)
+            at = at + 1 == self->slots ? 0 : at + 1;
+        const uint32_t slot = ((uint32_t)fingerprint & ~self->number_mask) | (i + 1);
+        atomic_store_explicit(slot_at(self, at), slot, memory_order_relaxed);
+    }
+}
+
+/* Looks a state up, without a lock, and adds it if it is new; then it gets the worker's next
+ * number, which must be available.  Returns its number. */
+static uint32_t insert(struct search_worker *worker, uint64_t fingerprint) {
+    const struct search *self = worker->search;
+    const uint32_t mask = self->number_mask, tag = (uint32_t)fingerprint & ~mask;
+    /* The table always has an empty slot (see is_crowded()), so the loop ends.  The fingerprint
+     * is stored before the slot is claimed, so that other threads can compare it at once.  If
+     * the claim fails, `slot` is the winner's value, which may be this very state. */
+    for (uint32_t at = first_slot(self, fingerprint);; at = at + 1 == self->slots ? 0 : at + 1) {
+        uint32_t slot = atomic_load_explicit(slot_at(self, at), memory_order_acquire);
+        if (slot == 0) {
+            uint64_t *mine = search_at(self, ARRAY_FINGERPRINTS, worker->numbers.next);
+            *mine = fingerprint;
+            if (atomic_compare_exchange_strong(slot_at(self, at), &slot,
+                                               tag | (worker->numbers.next + 1)))
+                return worker->numbers.next++;
+            *mine = 0; /* another thread has just taken the slot */
+        }
+
+        if ((slot & ~mask) == tag && fingerprint_of(self, (slot & mask) - 1) == fingerprint)
+            return (slot & mask) - 1;
+    }
+}
+
+/* Records a fault-free move of a state.  A single edge is kept in the state's facts; with the
+ * second both go to the array ARRAY_EDGES.  They stay adjacent there, because all edges of a state
+ * come in a row, from one worker, which reserves enough for any state.  Returns false if memory
+ * runs out. */
+static bool add_edge(struct search_worker *worker, struct state_facts *from, struct edge edge) {
+    struct search *self = worker->search;
+    struct range *reserved = &worker->edges;
+    if (from->edges == 1) {
+        /* A state has at most UINT8_MAX edges: see search_run(). */
+        if (reserved->end - reserved->next < UINT8_MAX &&
+            !reserve(self, ARRAY_EDGES, EDGES_TAKEN, reserved))
+            return false;
+        *(struct edge *)search_at(self, ARRAY_EDGES, reserved->next) = from->edge;
+        /* From now on edge.to is no state, but the index of the state's first edge in
+         * ARRAY_EDGES. */
+        from->edge.to = reserved->next++;
+    }
+
+    if (from->edges++ == 0)
+        from->edge = edge;
+    else
+        *(struct edge *)search_at(self, ARRAY_EDGES, reserved->next++) = edge;
+    return true;
+}
+
+/* ---- batches ----
+ *
+ * The table is larger than any cache.  So successors wait in a batch while their slots are
+ * fetched.  They are inserted in order: states get the same numbers as without a batch. */
+
+/* Inserts the batch into the table and queues its new states, which are counted in *added.
+ * Returns false if memory runs out. */
+static bool insert_batch(struct search_worker *worker, uint64_t *added) {
+    struct search *self = worker->search;
+    const struct model *model = self->model;
+    const struct successor *next = worker->batch.next, *end = next + worker->batch.count;
+
+    for (const uint8_t *state = worker->batch.states; next < end; state += next++->bytes) {
+        /* If the slot of a later successor has its tag, fetch the fingerprint that insert() will
+         * compare. */
+        if (end - next > PREFETCH) {
+            const uint64_t ahead = next[PREFETCH].fingerprint;
+            const uint32_t slot = *slot_at(self, first_slot(self, ahead));
+            if (slot != 0 && (slot ^ (uint32_t)ahead) <= self->number_mask)
+                __builtin_prefetch(
+                    search_at(self, ARRAY_FINGERPRINTS, (slot & self->number_mask) - 1));
+        }
+
+        /* Only fault-free moves are edges.  STATE_LEAVES marks a state with one that leads
+         * beyond the bounds. */
+        struct state_facts *from =
+            model->keep_edges && !next->fault ? search_at(self, ARRAY_FACTS, next->parent) : NULL;
+        if (next->bytes == 0) {
+            if (from != NULL)
+                from->flags |= STATE_LEAVES;
+            continue;
+        }
+
+        struct range *numbers = &worker->numbers;
+        if (numbers->next == numbers->end &&
+            !reserve(self, ARRAY_FINGERPRINTS, NUMBERS_TAKEN, numbers))
+            return false;
+
+        const uint32_t unused = numbers->next, number = insert(worker, next->fingerprint);
+        /* The state is new if it has got the next unused number. */
+        if (number == unused) {
+            ++*added;
+            *(uint32_t *)search_at(self, ARRAY_PARENTS, number) = next->parent;
+            if (model->keep_edges)
+                *(struct state_facts *)search_at(self, ARRAY_FACTS, number) =
+                    (struct state_facts){ .flags = next->flags, .bound_ticks = next->bound_ticks };
+            if (!enqueue(self, &worker->found, (struct queued_state){ number, next->bytes }, state))
+                return false;
+            if (model->visit != NULL &&
+                !model->visit(model->context, state, number, self->level_depth))
+                return false;
+        }
+
+        if (from != NULL && !add_edge(worker, from, (struct edge){ number, next->ticks }))
+            return false;
+    }
+
+    return true;
+}
+
+/* Empties the batch, adds it to the statistics and checks the limits. */
+static void flush(struct search_worker *worker) {
+    struct search *self = worker->search;
+    const struct search_limits *limits = self->limits;
+    struct search_stats *stats = &self->stats;
+    struct successors *batch = &worker->batch;
+    uint64_t added = 0;
+    const bool inserted = insert_batch(worker, &added);
+
+    pthread_mutex_lock(&self->lock);
+    stats->states += added;
+    if (self->level_depth > 0) { /* no move leads to a start state */
+        stats->transitions += batch->count;
+        stats->beyond_terms += batch->beyond_terms;
+        stats->overflows += batch->overflows;
+    }
+
+    /* If search_poll() has met a limit, that one stays the limit reported. */
+    if (!search_poll(self) || !inserted)
+        reach_limit(self, LIMIT_MEMORY);
+    if (stats->states >= self->states_max)
+        reach_limit(self, LIMIT_STATES);
+    if (is_crowded(self))
+        self->crowded = true;
+
+    const struct search_stats now = *stats;
+    /* Past the limit this wraps round, which does no harm: the search has been stopped. */
+    const uint64_t states_left = self->states_max - now.states;
+    pthread_mutex_unlock(&self->lock);
+
+    worker->batch_max = states_left < BATCH ? (size_t)states_left : BATCH;
+    *batch = (struct successors){ .next = batch->next, .states = batch->states };
+    /* Only the first worker, which is the calling thread, reports progress. */
+    if (worker == self->worker && limits->progress != NULL)
+        limits->progress(&now);
+}
+
+/* Gives a parent and a fingerprint to the successors that the model has added since the batch
+ * was `before`, and flushes the batch if it is full. */
+static void adopt(struct search_worker *worker, const struct successors *before, uint32_t parent) {
+    const struct search *self = worker->search;
+    const uint8_t *state = before->states + before->used;
+    struct successor *next = before->next + before->count;
+
+    for (const struct successor *end = before->next + worker->batch.count; next < end; next++) {
+        next->parent = parent;
+        next->fingerprint = search_fingerprint(state, next->bytes);
+        __builtin_prefetch(search_at(self, ARRAY_SLOTS, first_slot(self, next->fingerprint)));
+        state += next->bytes;
+    }
+
+    /* A model whose memory has grown has asked an external node program, which may have been
+     * slow.  So flush now, which checks the limits and reports progress. */
+    const bool grown = self->model->bytes != NULL && *self->model->bytes != worker->model_bytes;
+    if (grown)
+        worker->model_bytes = *self->model->bytes;
+    if (grown || worker->batch.count >= worker->batch_max)
+        flush(worker);
+}
+
+/* ---- levels ---- */
+
+/* Notes that the state with this number has a violating move.  Of several it keeps the lowest
+ * rank, then the lowest fingerprint, so that it does not matter which thread comes first. */
+static void report_violation(struct search *self, uint32_t rank, uint32_t state) {
+    struct search_stats *stats = &self->stats;
+    pthread_mutex_lock(&self->lock);
+    bool better = stats->violation == 0 || rank < stats->violation;
+    if (rank == stats->violation)
+        better = fingerprint_of(self, state) < fingerprint_of(self, stats->violating);
+
+    if (better) {
+        stats->violation = rank;
+        stats->violating = state;
+    }
+
+    pthread_mutex_unlock(&self->lock);
+    /* A model may ask for the rest of the level, which could hold a better violation. */
+    if (!self->model->finish_level)
+        self->stop = true;
+}
+
+/* Expands the states in a block, and defers those that the model can expand only on a single
+ * thread.  Ends early when the search stops or the table must grow. */
+static void expand_block(struct search_worker *worker, struct search_block *block) {
+    struct search *self = worker->search;
+    const struct model *model = self->model;
+    struct successors *batch = &worker->batch;
+
+    while (block->done < block->used && !self->stop && !self->crowded) {
+        struct queued_state record;
+        memcpy(&record, block->data + block->done, sizeof record);
+        const uint8_t *state = block->data + block->done + sizeof record;
+        block->done += (uint32_t)sizeof record + record.bytes;
+
+        batch->violation = 0;
+        const struct successors before = *batch;
+        const bool alone = self->threads == 1;
+        const enum expansion expansion =
+            model->expand(model->context, state, record.bytes, alone, batch);
+        if (expansion == EXPANDED) {
+            if (batch->violation != 0)
+                report_violation(self, batch->violation, record.number);
+            adopt(worker, &before, record.number);
+            continue;
+        }
+
+        /* Undo what the model has added.  Unless it gives up, it wants this state again when no
+         * other thread runs. */
+        *batch = before;
+        if (expansion == EXPAND_ABORT || !enqueue(self, &worker->deferred, record, state))
+            self->stop = true;
+    }
+
+    flush(worker);
+}
+
+/* The body of a thread: expands blocks of the level until none is left, the search stops or the
+ * table must grow. */
+static void *work(void *argument) {
+    struct search_worker *worker = argument;
+    struct search *self = worker->search;
+    pthread_mutex_lock(&self->lock);
+
+    while (self->level.first != NULL && !self->stop && !self->crowded) {
+        struct search_block *block = blocks_take(&self->level);
+        pthread_mutex_unlock(&self->lock);
+        expand_block(worker, block);
+        pthread_mutex_lock(&self->lock);
+        struct blocks taken = { block, block };
+
+        if (block->done == block->used) {
+            blocks_join(&self->spare, &taken);
+        } else { /* back to the front */
+            blocks_join(&taken, &self->level);
+            self->level = taken;
+        }
+    }
+
+    pthread_mutex_unlock(&self->lock);
+    return NULL;
+}
+
+/* Expands the whole level on so many threads, which are joined whenever the table must grow.  If
+ * one cannot be started, the others do its work.  scouts: the calling thread first runs the
+ * model's scout; if that finds a violation, the search goes on only for GO_ON_STATES more. */
+static void expand_level(struct search *self, int threads, bool scouts) {
+    const struct search_stats before = self->stats;
+    self->threads = threads;
+    for (; self->level.first != NULL && !self->stop; scouts = false) {
+        grow_table(self);
+        /* The calling thread is worker 0.  `started` ends up just behind the last worker that
+         * runs. */
+        struct search_worker *started = self->worker + 1;
+        while (started < self->worker + threads &&
+               pthread_create(&started->thread, NULL, work, started) == 0) {
+            started++;
+        }
+
+        if (scouts && self->model->scout(self->model->scout_context, &before)) {
+            pthread_mutex_lock(&self->lock);
+            if (before.states + GO_ON_STATES < self->states_max)
+                self->states_max = before.states + GO_ON_STATES;
+            pthread_mutex_unlock(&self->lock);
+        }
+
+        work(self->worker);
+        while (--started > self->worker)
+            pthread_join(started->thread, NULL);
+    }
+}
+
+/* Inserts the start states, then expands level after level until there is no new state, a
+ * violation is found or the search is stopped. */
+static void search(struct search *self) {
+    const struct model *model = self->model;
+    const int jobs = self->limits->jobs;
+    struct search_worker *first = self->worker;
+    self->threads = 1;
+    grow_table(self);
+
+    /* The "parent" of a start state is its index. */
+    for (uint32_t i = 0; i < model->starts && !self->stop; i++) {
+        const struct successors before = first->batch;
+        model->start(model->context, i, &first->batch);
+        /* `start` has added exactly one successor.  It is marked as a fault, since it has no
+         * parent state that could get an edge. */
+        before.next[before.count].fault = true;
+        adopt(first, &before, i);
+        if (self->crowded)
+            grow_table(self);
+    }
+
+    flush(first);
+    /* Start states have the numbers below this: search_path() knows them by it. */
+    self->start_numbers = first->numbers.next;
+
+    /* `expanded` is the number of states before the current level; any beyond it are that level. */
+    uint64_t expanded = 0;
+    while (self->stats.states > expanded && self->stats.violation == 0 && !self->stop) {
+        /* A small level is not worth the threads. */
+        const bool parallel = jobs > 1 && self->stats.states - expanded >= model->parallel_min;
+        expanded = self->stats.states;
+        self->stats.depth = self->level_depth++;
+        if (parallel && model->prepare != NULL && !model->prepare(model->context))
+            break;
+
+        for (int i = 0; i < jobs; i++)
+            blocks_join(&self->level, &self->worker[i].found);
+        expand_level(self, parallel ? jobs : 1, model->scout != NULL);
+        for (int i = 0; i < jobs; i++)
+            blocks_join(&self->level, &self->worker[i].deferred);
+
+        /* The deferred states, on one thread. */
+        expand_level(self, 1, false);
+    }
+}
+
+struct search *search_run(const struct model *model, const struct search_limits *limits,
+                          struct search_stats *stats) {
+    REQUIRE(limits->jobs >= 1 && limits->jobs <= SEARCH_JOBS_MAX);
+    /* A state's facts count its edges in one byte. */
+    REQUIRE(!model->keep_edges || model->successors_max <= UINT8_MAX);
+
+    /* Behind the struct lie the pointers to all pages, and for each array as many pointers to
+     * blocks as if it took all the memory. */
+    size_t pages = limits->memory_max / HUGE_PAGE;
+    if (pages > PAGES_MAX)
+        pages = PAGES_MAX;
+    const size_t blocks = pages * (HUGE_PAGE / BLOCK_BYTES); /* few pointers are ever touched */
+    struct search *self = malloc(sizeof *self + (pages + ARRAY_COUNT * blocks) * sizeof(uint8_t *));
+    if (self == NULL)
+        return NULL;
+
+    struct search_worker workers[SEARCH_JOBS_MAX] = { 0 };
+    *self = (struct search){
+        .model = model, .limits = limits, .worker = workers, .pages_max = (uint32_t)pages
+    };
+    for (size_t i = 0; i < ARRAY_COUNT; i++)
+        self->block[i] = self->pointers + pages + i * blocks;
+
+    self->states_max = limits->states_max;
+    pthread_mutex_init(&self->lock, NULL);
+    bool ready = true;
+    /* A batch is flushed only between states, so it needs space for the successors of one more.
+     * Most of that is never touched. */
+    const size_t capacity = BATCH + model->successors_max;
+    for (int i = 0; i < limits->jobs; i++) {
+        struct search_worker *worker = &self->worker[i];
+        worker->search = self;
+        worker->batch.next = malloc(capacity * sizeof *worker->batch.next);
+        worker->batch.states = malloc(capacity * model->bytes_max);
+        ready = ready && worker->batch.next != NULL && worker->batch.states != NULL;
+    }
+
+    if (ready)
+        search(self);
+
+    for (int i = 0; i < limits->jobs; i++) {
+        free(workers[i].batch.next);
+        free(workers[i].batch.states);
+    }
+
+    self->worker = NULL;
+    *stats = self->stats;
+    if (ready)
+        return self;
+
+    search_close(self);
+    return NULL;
+}
+
+void search_close(struct search *self) {
+    if (self == NULL)
+        return;
+    for (uint32_t i = 0; i < self->pages; i++)
+        free(self->pointers[i]);
+    pthread_mutex_destroy(&self->lock);
+    free(self);
+}
+
+bool search_path(const struct search *self, uint32_t state, struct search_path *out) {
+    /* The parents are followed twice: to count the steps, and to collect the fingerprints. */
+    uint32_t at = state;
+    for (out->length = 0; at >= self->start_numbers; out->length++)
+        at = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);
+    out->start = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);
+    /* One more, so that an empty path is not mistaken for a lack of memory. */
+    out->fingerprint = calloc(out->length + 1, sizeof *out->fingerprint);
+    if (out->fingerprint == NULL)
+        return false;
+
+    for (uint32_t i = out->length; i-- > 0;) {
+        out->fingerprint[i] = fingerprint_of(self, state);
+        state = *(const uint32_t *)search_at(self, ARRAY_PARENTS, state);
+    }
+
+    return true;
+}

@@ -1,0 +1,492 @@
+/* The built-in election as a model for the search, and the counterexamples that come of it.
+ *
+ * Safety is judged move by move; L1 (recovery: once faults stop, a leader is agreed in time) is
+ * judged on the finished graph.
+ */
+#include "harness/model_checker/search_election.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_state.h"
+#include "harness/model_checker/moves.h"
+#include "harness/model_checker/pack.h"
+#include "harness/model_checker/reduce.h"
+#include "harness/model_checker/search.h"
+#include "harness/model_checker/search_graph.h"
+#include "harness/model_checker/search_liveness.h"
+#include "harness/model_checker/state_checker.h"
+#include "harness/model_checker/walks.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/message.h"
+#include "core/checker/safety_checker.h"
+#include "core/checker/violations.h"
+#include "core/network/make_event.h"
+#include "core/describe/event_text.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/property.h"
+
+enum {
+    PARALLEL_MIN = 1024, /* states: a level of the search with fewer is left to one thread */
+    SHRINK_STATES_MAX = 1000000, /* for a search that only shrinks a path */
+    SHRINK_WALK_STATES = 50000,  /* for a walk, which takes many searches that reach no end */
+};
+
+/* ---- the model ---- */
+
+/* Normalizes and packs the state that a move has led to, and appends it with what the check of
+ * liveness needs to know.  A state beyond the bounds is only counted. */
+static void add_successor(struct explore_state *state, struct move move, struct successors *out) {
+    static const uint8_t flags[] = {
+        [AGREEMENT_MISSING] = STATE_LEADERLESS,
+        [LEADER_MISSING] = STATE_LEADERLESS | STATE_ONE_WAY,
+        [LEADER_PRESENT] = STATE_ONE_WAY,
+    };
+    reduce_normalize(state);
+
+    /* The state is packed straight into the batch, where successors_add() expects it. */
+    struct successor next = { .bytes = (uint16_t)pack_state(state, out->states + out->used),
+                              .fault = move.kind >= MOVE_FIRST_FAULT,
+                              .ticks = move.kind == MOVE_TICK ? move.a : 0 };
+    /* It could not be packed: it has too many messages or grants, or its terms are too far
+     * apart. */
+    if (next.bytes == 0) {
+        if (state->overflow)
+            out->overflows++;
+        else
+            out->beyond_terms++;
+    } else if (state->config->liveness) {
+        next.flags = flags[state_judge_agreement(state)];
+        /* The time that a recovery from this state may take. */
+        next.bound_ticks = (uint8_t)time_min(state_judge_bound_ticks(state), UINT8_MAX);
+    }
+
+    successors_add(out, next);
+}
+
+/* The model's `start`: adds the start state with this index.  The context is the config. */
+static void start(void *context, uint32_t index, struct successors *out) {
+    struct explore_state state;
+    struct move_log log;
+    struct judge_safety judge;
+    struct violation violation;
+    log.complete = false;
+    explore_start(&state, context, index, &log);
+    state_judge_resume(&judge, &state);
+
+    /* no node has a lease or a past yet, so nothing can be violated */
+    ENSURE(!state_judge_move(&judge, &state, &log, &violation));
+    /* No move leads to a start state; a tick of length 0 stands in for one. */
+    add_successor(&state, (struct move){ MOVE_TICK, 0, 0 }, out);
+}
+
+/* Adds a successor for each move, in order, up to the first one that violates something. */
+static void add_successors(const struct explore_config *config, const uint8_t *packed, size_t bytes,
+                           struct successors *out, struct violation *violation) {
+    struct explore_state state, after;
+    struct move moves[MOVES_MAX];
+    struct move_log log;
+    struct judge_safety resumed, judge;
+    bool has_judge = false; /* most moves need none */
+    log.complete = false;
+    unpack_state(packed, bytes, config, &state);
+
+    const int count = explore_moves(&state, moves);
+    for (int i = 0; i < count; i++) {
+        explore_copy(&after, &state);
+        explore_apply(&after, moves[i], &log);
+        if (log.count > 0 || log.forged) {
+            if (!has_judge)
+                state_judge_resume(&resumed, &state);
+
+            has_judge = true;
+            /* Each move gets a fresh copy of the judge: of its bytes that a ring of this size
+             * uses. */
+            memcpy(&judge, &resumed, judge_safety_bytes(config->elect.nodes));
+            if (state_judge_move(&judge, &after, &log, violation)) {
+                /* The violating move is counted, but leads to no state.  All violations have the
+                 * same rank, 1. */
+                successors_add(out, (struct successor){ .fault = true });
+                out->violation = 1;
+                return;
+            }
+        }
+
+        add_successor(&after, moves[i], out);
+    }
+}
+
+/* The model's `expand`: adds the successors of a packed state.  It shares nothing between
+ * threads, so it need never be alone. */
+static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool alone,
+                             struct successors *out) {
+    struct violation violation;
+    (void)alone;
+    add_successors(context, state, bytes, out, &violation);
+    return EXPANDED;
+}
+
+struct model election_model(struct explore_config *config) {
+    REQUIRE(explore_starts(config) < STATE_NONE);
+
+    return (struct model){ .context = config,
+                           .starts = (uint32_t)explore_starts(config),
+                           .successors_max = MOVES_MAX,
+                           .bytes_max = PACK_BYTES_MAX,
+                           .parallel_min = PARALLEL_MIN,
+                           .keep_edges = config->liveness,
+                           .start = start,
+                           .expand = expand };
+}
+
+/* ---- counterexamples ---- */
+
+/* Turns a list of fingerprints into a path, by expanding each state again and finding the move
+ * that leads to the next; from step `calm` on, only fault-free ones.  If the last state has a
+ * violating move, that is added.  Returns false if memory runs out. */
+static bool find_moves(const struct search_path *states, uint32_t calm, struct explore_path *path) {
+    struct successor next[MOVES_MAX];
+    uint8_t state[PACK_BYTES_MAX], *buffer = malloc(MOVES_MAX * sizeof state);
+    if (buffer == NULL)
+        return false;
+
+    /* `state` is the current state, packed; `buffer` takes all its successors back to back.  Of
+     * *path only the config is read. */
+    struct successors out = { .next = next, .states = state };
+    *path = (struct explore_path){ .config = path->config, .start = states->start, .loop = -1 };
+    start(&path->config, path->start, &out);
+    size_t bytes = out.used;
+
+    for (uint32_t i = 0; i < EXPLORE_PATH_MAX; i++) {
+        out = (struct successors){ .next = next, .states = buffer };
+        add_successors(&path->config, state, bytes, &out, &path->violation);
+        /* The violating move is the last that add_successors() has added. */
+        if (out.violation != 0)
+            path->move[path->length++] = (uint8_t)(out.count - 1);
+        if (i == states->length)
+            break;
+
+        /* The search has made this step, so some successor has the next fingerprint. */
+        const uint8_t *at = buffer;
+        uint8_t move = 0;
+        while ((i >= calm && next[move].fault) ||
+               search_fingerprint(at, next[move].bytes) != states->fingerprint[i]) {
+            at += next[move++].bytes;
+            ENSURE(move < out.count);
+        }
+
+        path->move[path->length++] = move;
+        bytes = next[move].bytes;
+        memcpy(state, at, bytes);
+    }
+
+    free(buffer);
+    return true;
+}
+
+/* Judges L1 (recovery) on a complete search; if it is violated, puts the counterexample and its
+ * description into *out.  Returns false if memory runs out. */
+static bool judge_liveness(struct search *search, struct explore_result *out) {
+    struct explore_path *path = &out->path;
+    struct livelock livelock;
+
+    /* the full range of terms is not meant as a bound: to leave it without a fault is a race */
+    search_liveness(search, path->config.term_spread == EXPLORE_TERMS_MAX, &out->liveness,
+                    &livelock);
+    out->stats = search->stats;
+    const bool violated = out->liveness.judged && livelock.kind != LIVELOCK_NONE;
+    const bool found = !violated || find_moves(&livelock.path, livelock.calm, path);
+    free(livelock.path.fingerprint);
+    if (!violated)
+        return true;
+
+    out->violated = true;
+
+    struct violations violations = { 0 };
+    struct text text = violations_add(&violations, PROPERTY_L1, "without any further fault ");
+    /* livelock.loop is -1 if nothing repeats.  A path that was cut off at EXPLORE_PATH_MAX steps
+     * before its loop has none either. */
+    path->loop = livelock.loop < path->length ? livelock.loop : -1;
+    path->race = livelock.kind == LIVELOCK_RACE;
+    if (livelock.kind == LIVELOCK_SLOW) {
+        text_addf(&text, "it can take %d ticks until agreement lasts; the bound is %d",
+                  out->liveness.ticks_max, out->liveness.bound_ticks);
+    } else if (path->race) {
+        text_add(&text, "a term gets further and further ahead");
+    } else {
+        text_addf(&text, "the last %d steps can repeat %s",
+                  (int)livelock.path.length - livelock.loop,
+                  livelock.kind == LIVELOCK_LEADERLESS
+                      ? "for ever, and agreement on a leader never lasts"
+                      : "any number of times, and agreement can still be lost");
+    }
+
+    path->violation = violations.v[0];
+    return found;
+}
+
+bool explore_run(const struct explore_config *config, const struct search_limits *limits,
+                 struct explore_result *out) {
+    *out = (struct explore_result){ .path = { .config = *config, .loop = -1 } };
+    struct explore_config fixed = *config; /* the path changes while threads run */
+    struct walks walks = { .result = out, .interrupted = limits->interrupted };
+    struct model model = election_model(&fixed);
+    /* A fixed seed makes the walks the same in every run.  The search calls its scout as each
+     * level begins. */
+    rng_init(&walks.rng, 0);
+    model.scout = walks_scout;
+    model.scout_context = &walks;
+
+    struct search *search = search_run(&model, limits, &out->stats);
+    bool done = search != NULL;
+    if (done && out->stats.violation != 0) {
+        struct search_path states;
+        out->violated = true;
+        out->stats.depth++; /* the violating move counts */
+        done = search_path(search, out->stats.violating, &states) &&
+               find_moves(&states, states.length, &out->path);
+        free(states.fingerprint);
+    } else if (done && config->liveness && out->stats.limit == LIMIT_NONE) {
+        done = judge_liveness(search, out);
+    }
+
+    search_close(search);
+    return done;
+}
+
+/* ---- a path again, with all its events ----
+ *
+ * The search keeps packed states.  Here the same moves are made on one state that lives on from
+ * step to step, with absolute times and terms. */
+
+/* LOOP_ROUNDS: how often a loop is shown, so that it outlasts any bound on recovery.
+ * RACE_TERMS: see cut_race().  IDS_MAX: messages with higher ids are not marked as overtaken. */
+enum { LOOP_ROUNDS = 30, RACE_TERMS = 2, IDS_MAX = 4096 };
+
+struct replay {
+    const struct explore_path *path;
+    struct explore_state state;
+    struct move_log log;
+    char heading[1024];
+    bool overtaken[IDS_MAX];                                  /* by message id */
+    uint64_t delivered[EXPLORE_NODES_MAX][EXPLORE_NODES_MAX]; /* the highest id on each link */
+    /* [from][kind][origin]: the last attempt to pass a message on */
+    struct envelope attempt[EXPLORE_NODES_MAX][MESSAGE_COUNT][EXPLORE_NODES_MAX];
+};
+
+/* Adds what a state does not keep: whether a message will be overtaken, which is known only from an
+ * earlier pass, and the id of the attempt that a node gives up, which is its last. */
+static void complete_event(struct replay *self, struct event *event) {
+    /* Ids rise in the order of sending, so a message that arrives after a higher id was
+     * overtaken. */
+    if (event->kind == EVENT_DELIVER) {
+        uint64_t *highest = &self->delivered[event->from][event->to];
+        if (event->id > *highest)
+            *highest = event->id;
+        else if (event->id < IDS_MAX)
+            self->overtaken[event->id] = true;
+    }
+
+    if (event->kind != EVENT_SEND && event->kind != EVENT_DROP)
+        return;
+
+    const bool send = event->kind == EVENT_SEND;
+    if (send && event->id < IDS_MAX)
+        event->reordered = self->overtaken[event->id];
+    if (event->direct)
+        return; /* such a hop is not waited for */
+    /* A duplicate (copy_of is not 0) is no new attempt.  A drop without an id is a node giving
+     * up its own hop. */
+    struct envelope *attempt = &self->attempt[event->from][event->message][event->origin];
+    if (send && event->copy_of == 0)
+        *attempt = (struct envelope){ event->id, event->to };
+
+    if (!send && event->id == 0) {
+        event->id = attempt->id;
+        event->to = attempt->to;
+    }
+}
+
+/* Makes a move, and describes it in `heading`. */
+static void make_move(struct replay *self, struct move move, struct text *heading) {
+    static const char *const fates[MOVE_COUNT] = {
+        [MOVE_DELIVER] = " arrives",
+        [MOVE_DELIVER_LOST_ACK] = " arrives; its acknowledgement is lost",
+        [MOVE_DELIVER_LATE_ACK] = " arrives; its acknowledgement is held back",
+        [MOVE_LOSE] = " is lost",
+        [MOVE_DOUBLE] = " is duplicated",
+        [MOVE_HOLD] = " is held back",
+    };
+    struct explore_state *state = &self->state;
+
+    /* A move with a fate is about the flight `a`.  It is described as its sending would be,
+     * before the move removes it.  That event needs the origin's clock to convert the message's
+     * times. */
+    if (fates[move.kind] != NULL) {
+        const struct flight *flight = &state->flight[move.a];
+        struct event event;
+        make_event_send(&event, state->now_us, &flight->message,
+                        (struct envelope){ flight->id, flight->to },
+                        &state->node[flight->message.origin].clock);
+        event_describe(&event, &state->config->elect, heading);
+        text_add(heading, fates[move.kind]);
+    }
+
+    explore_apply(state, move, &self->log);
+
+    if (move.kind == MOVE_TICK || move.kind == MOVE_TICK_LATE)
+        text_add(heading, "time passes");
+    if (move.kind == MOVE_TICK_LATE)
+        text_add(heading, ", a message is still held back");
+    if (move.kind == MOVE_TIMER)
+        text_addf(heading, "%s's timer fires", node_name(move.a));
+    if (move.kind == MOVE_LIST)
+        text_add(heading, "the membership changes");
+
+    /* A fault of nodes or links logs its command first, which serves as the heading. */
+    if (self->log.count > 0 && self->log.event[0].kind == EVENT_COMMAND) {
+        text_add(heading, "--- ");
+        command_print(&self->log.event[0].command, heading);
+    }
+}
+
+/* Takes the step with this number; 0 is the start.  Beyond the path's end its loop is repeated.
+ * Returns whether it was a fault. */
+static bool take_step(struct replay *self, int number) {
+    const struct explore_path *path = self->path;
+    struct text heading = text_in(self->heading, sizeof self->heading);
+    bool fault = false;
+    if (number == 0) {
+        /* `overtaken` is kept for the second pass. */
+        memset(self->delivered, 0, sizeof self->delivered);
+        self->log.complete = true;
+        explore_start(&self->state, &path->config, path->start, &self->log);
+        text_add(&heading, path->config.any ? "arbitrary states" : "all start at once");
+    } else {
+        struct move moves[MOVES_MAX];
+        int at = number - 1;
+        /* Only a path with a loop is played beyond its length, so `loop` is not -1 here. */
+        if (at >= path->length)
+            at = path->loop + (at - path->loop) % (path->length - path->loop);
+
+        const int count = explore_moves(&self->state, moves);
+        REQUIRE(path->move[at] < count);
+        make_move(self, moves[path->move[at]], &heading);
+        fault = moves[path->move[at]].kind >= MOVE_FIRST_FAULT;
+    }
+
+    reduce_normalize(&self->state);
+    for (int i = 0; i < self->log.count; i++)
+        complete_event(self, &self->log.event[i]);
+    return fault;
+}
+
+void explore_replay(const struct explore_path *path,
+                    void (*step)(void *context, const struct explore_step *step), void *context) {
+    struct replay replay = { .path = path };
+    const int period = path->loop >= 0 ? path->length - path->loop : 0;
+    int length = path->length, calm = 0;
+    for (int i = 1; i < LOOP_ROUNDS && length + period <= EXPLORE_PATH_MAX; i++)
+        length += period;
+
+    /* a first pass finds the last fault, and the messages that are overtaken */
+    for (int i = 0; i <= length; i++) {
+        if (take_step(&replay, i))
+            calm = i;
+    }
+
+    /* The step marked `calm` is the one from which a violation of liveness is shown: the
+     * beginning of the loop if there is one, else the last fault. */
+    if (path->loop >= 0)
+        calm = path->loop;
+    for (int i = 0; i <= length; i++) {
+        (void)take_step(&replay, i);
+        step(context, &(struct explore_step){ .number = i,
+                                              .now_us = replay.state.now_us,
+                                              .heading = replay.heading,
+                                              .event = replay.log.event,
+                                              .events = replay.log.count,
+                                              .calm = i == calm });
+    }
+}
+
+/* Cuts a path on which terms rise without end where they have risen by RACE_TERMS since the last
+ * fault: that is enough to show it. */
+static void cut_race(struct explore_path *path) {
+    struct replay replay = { .path = path };
+    uint32_t calm_term = 0; /* the highest term after the last fault */
+    for (int i = 0; i <= path->length; i++) {
+        const bool fault = take_step(&replay, i);
+        uint32_t highest = 0;
+
+        for (uint8_t node = 0; node < path->config.elect.nodes; node++) {
+            const uint32_t term = replay.state.node[node].elect.hard_state.term;
+            if (term > highest)
+                highest = term;
+        }
+
+        if (i == 0 || fault)
+            calm_term = highest;
+        if (highest >= calm_term + RACE_TERMS)
+            path->length = i;
+    }
+}
+
+/* ---- a shorter path ---- */
+
+void explore_shrink(struct explore_result *result, const struct search_limits *limits) {
+    /* The search finds the nearest violation that its bounds allow.  But it may use faults that are
+     * not needed, and a path to a livelock is far from the shortest.  So search again with each
+     * bound as low as it goes, then with fewer nodes, and keep every path that is no longer than
+     * the last.  A walk comes from a ring that is too large for that: then the nodes go first. */
+    struct explore_path *best = &result->path;
+    const enum property property = best->violation.property;
+    const bool walked = best->walked;
+    struct search_limits brief = *limits;
+    brief.states_max = walked ? SHRINK_WALK_STATES : SHRINK_STATES_MAX;
+    brief.jobs = 1; /* the same path every time */
+
+    /* Each round lowers one value: a bound on faults or, with `bound` outside their range, the
+     * number of nodes.  A search that was large is not repeated. */
+    for (int i = 0; i <= BOUND_COUNT && (walked || result->stats.states <= brief.states_max); i++) {
+        /* Start from the best path's bounds, less the faults that it left unused (only a walk
+         * notes any), and judge only the violated property: `properties` has a bit for each. */
+        struct explore_config config = best->config;
+        for (int k = 0; k < BOUND_COUNT; k++)
+            config.bound[k] -= best->left[k];
+        config.properties = UINT32_C(1) << property;
+        config.liveness = property_is_liveness(property);
+
+        /* For a walk, the first round (bound = -1) is that of the nodes; else the last one is.
+         * Values are tried from the lowest up, and the first that shows the violation is kept. */
+        const int bound = walked ? i - 1 : i;
+        const bool nodes = bound < 0 || bound == BOUND_COUNT;
+        uint8_t *value = nodes ? &config.elect.nodes : &config.bound[bound];
+        const int most = *value + (bound < 0); /* as many nodes, with only the faults it used */
+        for (*value = nodes ? NODES_MIN : 0; *value < most; ++*value) {
+            struct explore_result again;
+            /* The timers depend on the number of nodes, so they are derived anew.  That fails if
+             * one is too long to be packed. */
+            if (!explore_configure(&config, EXPLORE_UNIT_US))
+                continue;
+            if (!explore_run(&config, &brief, &again) || !again.violated)
+                continue;
+            if (again.path.violation.property != property)
+                continue;
+            if (again.path.length > best->length)
+                continue;
+
+            *best = again.path;
+            break;
+        }
+    }
+
+    if (best->race)
+        cut_race(best);
+}

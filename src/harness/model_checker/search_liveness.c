@@ -1,0 +1,313 @@
+/* L1 (recovery), judged on the graph of all states and fault-free moves, which are its edges.
+ *
+ * From every state that requires a leader, every fault-free path must reach a state from which
+ * agreement lasts.  So the states that can still lose it ("unstable" ones) must not form a cycle,
+ * and the longest path through them is the recovery time.
+ *
+ * One depth-first search finds all that.  It completes each strongly connected component after
+ * those that it leads to (Tarjan, "Depth-first search and linear graph algorithms", 1972, section
+ * 4), and needs one word for a state (Pearce, "A space-efficient algorithm for finding strongly
+ * connected components", 2016).  The table has done its work, so its slots are these words.
+ *
+ * States are given by their numbers.  A place is a position on the stack, counted from 1.  A state
+ * "leaves the bounds" if a move leads to one that cannot be stored, as when terms get too high.
+ */
+#include "harness/model_checker/search_liveness.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "harness/model_checker/search.h"
+#include "harness/model_checker/search_election.h"
+#include "harness/model_checker/search_graph.h"
+
+/* A word is 0 at first, a frame's `low` while the state is on the stack, and then its result. */
+#define DONE (UINT32_C(1) << 31)
+enum {
+    UNSTABLE = 1 << 30,  /* can reach a leaderless state */
+    CAN_LEAVE = 1 << 29, /* can leave the bounds */
+    ON_CYCLE = 1 << 28,
+    QUEUED = 1 << 27,   /* by close_loop() */
+    TICKS = QUEUED - 1, /* the longest time until agreement lasts */
+};
+
+/* The word of a state: see DONE, above. */
+static uint32_t *word_of(const struct search *self, uint32_t state) {
+    return search_at(self, ARRAY_SLOTS, state);
+}
+
+static const struct state_facts *facts_of(const struct search *self, uint32_t state) {
+    return search_at(self, ARRAY_FACTS, state);
+}
+
+/* One of a state's edges.  A single edge is kept in the facts themselves, several in ARRAY_EDGES.
+ */
+static struct edge edge_of(const struct search *self, const struct state_facts *facts,
+                           uint32_t index) {
+    if (facts->edges == 1)
+        return facts->edge;
+    return *(const struct edge *)search_at(self, ARRAY_EDGES, facts->edge.to + index);
+}
+
+static struct stacked *frame_at(const struct search *self, uint32_t place) {
+    return search_at(self, ARRAY_FRAMES, place);
+}
+
+/* Puts a state on the stack at `place`, with the result that its own flags give.  caller is the
+ * place from which it was reached, or 0.  Returns false at a limit. */
+static bool push(struct search *self, uint32_t place, uint32_t state, uint32_t caller) {
+    const bool fits = place < self->blocks[ARRAY_FRAMES] * (BLOCK_BYTES / sizeof(struct stacked));
+    if (!fits && !search_grow(self, ARRAY_FRAMES, place + 1))
+        return false;
+
+    const uint8_t flags = facts_of(self, state)->flags;
+    const uint32_t result = ((flags & STATE_LEADERLESS) != 0 ? UNSTABLE : 0) |
+                            ((flags & STATE_LEAVES) != 0 ? CAN_LEAVE : 0);
+    *frame_at(self, place) = (struct stacked){ state, caller, .low = place, .result = result };
+    return true;
+}
+
+/* Stores the result of the states at these places, which are a strongly connected component:
+ * what one of them can reach, all can.  Reports progress now and then. */
+static void complete(struct search *self, uint32_t first, uint32_t last) {
+    uint32_t result = frame_at(self, first)->result;
+    /* Only the flags are merged.  Several states make a cycle, whose time means nothing. */
+    for (uint32_t i = first; i < last; i++)
+        result |= frame_at(self, i + 1)->result & ~(uint32_t)TICKS;
+    /* From a stable state agreement lasts already, so its recovery takes no time. */
+    if ((result & UNSTABLE) == 0)
+        result &= ~(uint32_t)TICKS;
+
+    for (uint32_t i = first; i <= last; i++) {
+        *word_of(self, frame_at(self, i)->state) = DONE | result;
+        if (++self->stats.judged % POLL_STEPS == 0 && search_poll(self) &&
+            self->limits->progress != NULL)
+            self->limits->progress(&self->stats);
+    }
+}
+
+/* Gives a result to every state that can be reached from this one: Tarjan's algorithm, with a
+ * stack of its own instead of recursion. */
+static void judge_from(struct search *self, uint32_t root) {
+    uint32_t top = 1; /* the last place that is in use */
+    /* `place` is the frame being worked on, and 0 once the root has returned.  A frame stays on
+     * the stack after it has returned, until its component is complete. */
+    for (uint32_t place = push(self, top, root, 0) ? top : 0; place != 0 && !self->stop;) {
+        struct stacked *frame = frame_at(self, place);
+        const struct state_facts *facts = facts_of(self, frame->state);
+        /* Publish `low` as the state's word, which marks it as on the stack.  `word` is then 0
+         * after the loop only if an edge leads to an unvisited state. */
+        uint32_t word = *word_of(self, frame->state) = frame->low;
+        struct edge edge = { 0 };
+
+        for (; frame->edge < facts->edges; frame->edge++) {
+            edge = edge_of(self, facts, frame->edge);
+            word = *word_of(self, edge.to);
+            if (word == 0)
+                break; /* this edge is looked at again afterwards */
+            /* The edge leads to a state that is still on the stack, so it closes a cycle. */
+            if ((word & DONE) == 0) {
+                frame->result |= ON_CYCLE;
+                if (word < frame->low)
+                    frame->low = word;
+                continue;
+            }
+
+            /* The edge leads to a finished state: keep the longest time, and inherit its flags. */
+            const uint32_t ticks = (word + edge.ticks) & TICKS;
+            if (ticks > (frame->result & TICKS))
+                frame->result = (frame->result & ~(uint32_t)TICKS) | ticks;
+            frame->result |= word & (UNSTABLE | CAN_LEAVE);
+        }
+
+        /* Descend to the unvisited state.  If push() fails it has set `stop`, which ends the
+         * loop. */
+        if (word == 0) {
+            if (push(self, ++top, edge.to, place))
+                place = top;
+            continue;
+        }
+
+        *word_of(self, frame->state) = frame->low;
+        /* It reaches nothing below itself, so it and all above it are one component. */
+        if (frame->low == place) {
+            complete(self, place, top);
+            top = place - 1;
+        }
+
+        place = frame->caller;
+    }
+}
+
+/* Fills in the statistics.  Returns the state that exceeds its bound most (LIVELOCK_SLOW), or else
+ * the one with the longest recovery and, among those, the tightest bound. */
+static uint32_t find_slowest(const struct search *self, struct explore_liveness *stats,
+                             struct livelock *out) {
+    uint32_t slowest = STATE_NONE;
+    int excess = 0, tightest = 0;
+
+    for (uint32_t state = 0; state < self->taken[ARRAY_FINGERPRINTS]; state++) {
+        const struct state_facts *facts = facts_of(self, state);
+        const uint32_t word = *word_of(self, state);
+        stats->one_way += (facts->flags & STATE_ONE_WAY) != 0;
+        if ((word & UNSTABLE) == 0)
+            continue;
+
+        /* Its time is unknown, since some path from it was not explored to its end. */
+        if ((word & CAN_LEAVE) != 0) {
+            stats->unsure++;
+            continue;
+        }
+
+        const int ticks = (int)(word & TICKS), bound = facts->bound_ticks;
+        if (ticks - bound > excess) {
+            excess = ticks - bound;
+            out->kind = LIVELOCK_SLOW;
+            slowest = state;
+        }
+
+        /* Keep the longest recovery, and of equally long ones that with the lowest bound.  It is
+         * the result only while no state exceeds its bound. */
+        if (ticks < stats->ticks_max || (ticks == stats->ticks_max && bound >= tightest))
+            continue;
+
+        stats->ticks_max = ticks;
+        tightest = bound;
+        if (excess == 0)
+            slowest = state;
+    }
+
+    return slowest;
+}
+
+/* Returns a state on a cycle of unstable ones, one that leaves the bounds, or STATE_NONE.  The
+ * clearest example is a leaderless state near the start that returns to itself.
+ * races: leaving the bounds without a fault counts as a livelock.  Sets out->kind if it finds a
+ * state. */
+static uint32_t find_livelock(const struct search *self, bool races, struct livelock *out) {
+    uint32_t first = STATE_NONE;
+    for (uint32_t state = 0; state < self->taken[ARRAY_FINGERPRINTS]; state++) {
+        const bool loops = (*word_of(self, state) & (UNSTABLE | ON_CYCLE)) == (UNSTABLE | ON_CYCLE);
+        const uint8_t flags = facts_of(self, state)->flags;
+        if (loops && (flags & STATE_LEADERLESS) != 0) {
+            out->kind = LIVELOCK_LEADERLESS;
+            return state;
+        }
+
+        /* Otherwise the first state that loops or races is kept, while the search for a
+         * leaderless one goes on. */
+        if (first != STATE_NONE || !(loops || (races && (flags & STATE_LEAVES) != 0)))
+            continue;
+
+        out->kind = loops ? LIVELOCK_UNSTABLE : LIVELOCK_RACE;
+        first = state;
+    }
+
+    return first;
+}
+
+/* ---- the counterexample ---- */
+
+/* Finds the shortest cycle through the state at place 1, breadth first, with the stack as its
+ * queue.  Returns the place where the cycle ends, whose callers lead back, or 0 at a limit. */
+static uint32_t close_loop(struct search *self) {
+    /* The state is on a cycle of unstable states, so the queue cannot run out before it is met
+     * again.  It is not marked as QUEUED at first, for that very reason. */
+    for (uint32_t place = 1, last = 1;; place++) {
+        const struct state_facts *facts = facts_of(self, frame_at(self, place)->state);
+        for (uint32_t i = 0; i < facts->edges; i++) {
+            const uint32_t to = edge_of(self, facts, i).to;
+            if ((*word_of(self, to) & (UNSTABLE | ON_CYCLE | QUEUED)) != (UNSTABLE | ON_CYCLE))
+                continue;
+
+            *word_of(self, to) |= QUEUED;
+            if (!push(self, ++last, to, place))
+                return 0;
+            if (to == frame_at(self, 1)->state)
+                return last;
+        }
+    }
+}
+
+/* Pushes the slowest path from the state at place 1 to lasting agreement: at each state it takes
+ * the edge that accounts for all its time.  Returns the last place, or 0 at a limit. */
+static uint32_t follow_slowest(struct search *self) {
+    uint32_t place = 1, state = frame_at(self, 1)->state;
+    for (uint32_t i = 0; (*word_of(self, state) & UNSTABLE) != 0;) {
+        /* No edge accounts for its time, as when it has none: the path ends here. */
+        if (i == facts_of(self, state)->edges)
+            break;
+
+        const struct edge edge = edge_of(self, facts_of(self, state), i++);
+        /* Skip the edge unless its ticks and the time from its end add up to this state's time. */
+        if (((*word_of(self, edge.to) + edge.ticks - *word_of(self, state)) & TICKS) != 0)
+            continue;
+        if (!push(self, place + 1, edge.to, place))
+            return 0;
+
+        state = edge.to;
+        place++;
+        i = 0;
+    }
+
+    return place;
+}
+
+/* Builds the counterexample: the path to the state, and from there round its cycle or along its
+ * slowest recovery, as out->kind says.  Returns false at a limit, or if memory runs out. */
+static bool follow(struct search *self, uint32_t state, struct livelock *out) {
+    struct search_path *path = &out->path;
+    if (!search_path(self, state, path) || !push(self, 1, state, 0))
+        return false;
+
+    /* The steps from `calm` on are fault-free, and those from `loop` on repeat.  A race needs no
+     * more steps: this state leaves the bounds. */
+    out->calm = path->length;
+    if (out->kind == LIVELOCK_RACE)
+        return true;
+    if (out->kind != LIVELOCK_SLOW)
+        out->loop = (int)out->calm;
+
+    /* The further steps are the frames from `end` back to place 1, by their callers.  They are
+     * counted, and then their fingerprints are appended from the last to the first. */
+    const uint32_t end = out->kind == LIVELOCK_SLOW ? follow_slowest(self) : close_loop(self);
+    for (uint32_t at = end; at > 1; at = frame_at(self, at)->caller)
+        path->length++;
+
+    uint64_t *longer = realloc(path->fingerprint, (path->length + 1) * sizeof *longer);
+    if (longer == NULL)
+        return false;
+
+    path->fingerprint = longer;
+    for (uint32_t at = end, i = path->length; at > 1; at = frame_at(self, at)->caller)
+        longer[--i] = fingerprint_of(self, frame_at(self, at)->state);
+    return end != 0;
+}
+
+void search_liveness(struct search *self, bool races, struct explore_liveness *stats,
+                     struct livelock *out) {
+    /* loop = -1: nothing repeats.  The table's slots are cleared to serve as the words. */
+    *out = (struct livelock){ .loop = -1 };
+    for (uint32_t i = 0; i < self->blocks[ARRAY_SLOTS]; i++)
+        memset(self->block[ARRAY_SLOTS][i], 0, BLOCK_BYTES);
+
+    /* most moves lead to a later state, so from the end the stack stays low */
+    for (uint32_t state = self->taken[ARRAY_FINGERPRINTS]; state-- > 0 && !self->stop;) {
+        if (*word_of(self, state) == 0)
+            judge_from(self, state);
+    }
+
+    if (self->stop)
+        return;
+
+    const uint32_t slowest = find_slowest(self, stats, out);
+    const uint32_t stuck = find_livelock(self, races, out);
+    const uint32_t worst = stuck != STATE_NONE ? stuck : slowest;
+    if (worst != STATE_NONE)
+        stats->bound_ticks = facts_of(self, worst)->bound_ticks;
+
+    stats->judged = out->kind == LIVELOCK_NONE || follow(self, worst, out);
+    /* follow() has failed without reaching a limit of the search, so an allocation has failed. */
+    if (!stats->judged && !self->stop)
+        self->stats.limit = LIMIT_MEMORY;
+}

@@ -1,0 +1,28 @@
+/* Judging L1 (recovery) on the graph of a finished search. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "harness/model_checker/search.h"
+#include "harness/model_checker/search_election.h"
+#include "harness/model_checker/search_graph.h"
+
+/* How L1 (recovery) fails. */
+struct livelock {
+    enum {
+        LIVELOCK_NONE,
+        LIVELOCK_SLOW,       /* recovery takes longer than its bound */
+        LIVELOCK_RACE,       /* a fault-free path leaves the bounds */
+        LIVELOCK_LEADERLESS, /* a cycle through a state without a leader */
+        LIVELOCK_UNSTABLE,   /* a cycle after which agreement can still be lost */
+    } kind;
+    struct search_path path; /* the caller frees its fingerprints, whatever the kind */
+    uint32_t calm;           /* the steps from here on are fault-free */
+    int loop;                /* those from here on repeat; -1: none */
+};
+
+/* Judges L1 (recovery) after a complete search with keep_edges.  races: leaving the bounds is a
+ * livelock.  At a limit it judges nothing, and sets self->stats.limit. */
+void search_liveness(struct search *self, bool races, struct explore_liveness *stats,
+                     struct livelock *out);

@@ -1,0 +1,316 @@
+/* Judging a state of the model checker: safety by the judge of traces, and for L1 (recovery)
+ * whether a leader is required and how soon.
+ *
+ * The judge of traces remembers a run's history, but a state must be small.  So a judge is rebuilt
+ * from the state before a move, and the little that it must not forget is copied back afterwards:
+ * voters, memberships and grants (which node got a lease in which term).
+ */
+#include "harness/model_checker/state_checker.h"
+
+#include <string.h>
+
+#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_state.h"
+#include "harness/model_checker/moves.h"
+#include "core/base/node.h"
+#include "core/base/time.h"
+#include "core/election/membership.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
+#include "core/checker/safety_checker.h"
+#include "core/checker/term_set.h"
+#include "core/checker/violations.h"
+#include "core/network/node_clock.h"
+#include "core/trace/property.h"
+#include "runtime/session/subject_builtin.h"
+
+/* Does the node hold an unexpired lease, by its own clock?  A dead node is a follower, and so
+ * holds none. */
+static bool holds_lease(const struct explore_state *state, uint8_t node) {
+    return elect_leads(&state->node[node].elect, local_us(state, node));
+}
+
+/* ---- safety ---- */
+
+/* Tells the judge that a heartbeat which exists was sent by its origin, as S6 (known leader)
+ * asks.  explore_forges() holds every step to that. */
+static void resume_heartbeat(struct judge_safety *judge, const struct message *message) {
+    if (message->kind != MESSAGE_HEARTBEAT)
+        return;
+    term_set_add(&judge->node[message->origin].announced, message->term);
+}
+
+void state_judge_resume(struct judge_safety *judge, const struct explore_state *state) {
+    const struct elect_config *config = &state->config->elect;
+    const struct grants *grants = &state->grants;
+    const bool listed = config->policy == QUORUM_ACTIVE;
+    /* Only the part of the judge that a ring of this size uses is cleared.  Without an active
+     * list all nodes are members, and the membership stays at its first version. */
+    memset(judge, 0, judge_safety_bytes(config->nodes));
+    judge->nodes = config->nodes;
+    judge->policy = config->policy;
+    judge->members = listed ? state->active.members : set_all(config->nodes);
+    judge->version = listed ? state->active.version : 1;
+    judge->granted_term = grants->highest_term;
+    judge->granted_node = grants->highest_node;
+
+    /* a node that is granted a lease writes at once, so the fence is at least its term */
+    judge->fence_node = grants->highest_node;
+    judge->fence =
+        state->fence.highest > grants->highest_term ? state->fence.highest : grants->highest_term;
+
+    for (uint8_t at = 0; at < config->nodes; at++) {
+        const struct explore_node *node = &state->node[at];
+        const struct elect *elect = &node->elect;
+        struct judged_node *judged = &judge->node[at];
+        judged->term = elect->hard_state.term;
+        judged->voted = elect->hard_state.voted;
+        judged->bound_to = elect->hard_state.voted;
+        judged->vote_until_us = node_clock_cluster(&node->clock, elect->vote_until_us);
+        judged->members = node->members;
+        judged->lease_us = TIME_PAST;
+
+        if (holds_lease(state, at)) {
+            judged->lease_us = node_clock_cluster(&node->clock, elect->lease_us);
+            judged->lease_term = elect->lease_term;
+        }
+
+        if (node->holds_write)
+            term_set_add(&judged->worked, node->write_term);
+        /* `voters` is who has voted for this node in its current term; the loop ends after the
+         * last. */
+        for (uint8_t voter = 0; node->voters.bits >> voter != 0; voter++) {
+            if (!set_has(node->voters, voter))
+                continue;
+            term_set_add(&judge->node[voter].voted_for[at], elect->hard_state.term);
+        }
+
+        for (int i = 0; i < elect->waiting_count; i++)
+            resume_heartbeat(judge, &elect->waiting[i].message);
+    }
+
+    for (int i = 0; i < state->flight_count; i++)
+        resume_heartbeat(judge, &state->flight[i].message);
+    for (int i = 0; i < grants->count; i++)
+        term_set_add(&judge->node[grants->v[i].node].led, grants->v[i].term);
+}
+
+/* Can another node still be granted this term, or an older one? */
+static bool is_term_open(const struct explore_state *state, uint32_t term, uint8_t node) {
+    const struct elect_config *config = &state->config->elect;
+    /* With either of these rules broken, a node's term may fall, so no term is ever closed. */
+    if (rule_broken(config->broken, RULE_STABLE_STORAGE))
+        return true;
+    if (rule_broken(config->broken, RULE_TERM_ORDER))
+        return true;
+
+    for (uint8_t i = 0; i < config->nodes; i++) {
+        const struct elect *elect = &state->node[i].elect;
+        /* a follower can only be elected in a later term than its own */
+        const uint32_t lowest = elect->hard_state.term + (elect->role == ROLE_FOLLOWER ? 1 : 0);
+        if (i != node && lowest <= term)
+            return true;
+    }
+
+    return false;
+}
+
+/* Copies into the state what the judge knows and the nodes do not. */
+static void remember(const struct judge_safety *judge, struct explore_state *state) {
+    struct grants *grants = &state->grants;
+    grants->count = 0;
+    for (uint8_t at = 0; at < judge->nodes; at++) {
+        struct explore_node *node = &state->node[at];
+        const struct elect *elect = &node->elect;
+        /* Only a running lease has a membership that it was counted by, and only a candidate or
+         * leader has voters.  Clearing the rest makes more states equal. */
+        node->members = holds_lease(state, at) ? judge->node[at].members : SET_EMPTY;
+        node->voters = SET_EMPTY;
+
+        for (uint8_t i = 0; elect->role != ROLE_FOLLOWER && i < judge->nodes; i++) {
+            if (!term_set_has(&judge->node[i].voted_for[at], elect->hard_state.term))
+                continue;
+            node->voters = set_with(node->voters, i);
+        }
+
+        /* A grant is forgotten when nothing can conflict with it; but not while its leader may
+         * renew it, because that is not a new grant. */
+        const struct term_set led = judge->node[at].led;
+
+        /* Bit `back` of the set's mask stands for the term that is so far below its top. */
+        for (uint32_t back = 0; back < 64 && led.mask >> back != 0; back++) {
+            const uint32_t term = led.top - back;
+            const bool renews = elect->role == ROLE_LEADER && elect->hard_state.term == term;
+            if ((led.mask >> back & 1) == 0 || !(renews || is_term_open(state, term, at)))
+                continue;
+
+            /* A state with more grants than it can hold is marked as unusable. */
+            state->overflow |= grants->count == GRANTS_MAX;
+            if (state->overflow)
+                return;
+
+            grants->v[grants->count].term = term;
+            grants->v[grants->count++].node = at;
+        }
+    }
+
+    /* The highest grant, too, is kept only while another node could conflict with it.  Without a
+     * quorum policy, grants need not come in the order of their terms. */
+    const bool open = judge->policy != QUORUM_NONE &&
+                      is_term_open(state, judge->granted_term, judge->granted_node);
+    grants->highest_term = open ? judge->granted_term : 0;
+    grants->highest_node = open ? judge->granted_node : NODE_NONE;
+}
+
+bool state_judge_move(struct judge_safety *judge, struct explore_state *state,
+                      const struct move_log *log, struct violation *out) {
+    struct violations found;
+    found.count = 0;
+    for (int i = 0; i < log->count; i++)
+        judge_safety_event(judge, &log->event[i], &found);
+    /* A forged heartbeat has no event of its own: the step that sent it has set this flag. */
+    if (log->forged) {
+        found.t_us = state->now_us;
+        violations_add(&found, PROPERTY_S6,
+                       "a node passes on a heartbeat that its leader has not sent");
+    }
+
+    remember(judge, state);
+    for (int i = 0; i < found.count; i++) {
+        if (!explore_judges(state->config, found.v[i].property))
+            continue;
+        if (!property_applies(found.v[i].property, &subject_builtin, state->config->elect.policy))
+            continue;
+        *out = found.v[i];
+        return true;
+    }
+
+    return false;
+}
+
+/* ---- liveness ---- */
+
+/* The awake nodes that are connected to `node`, if they are cleanly cut off from all other awake
+ * nodes; else the empty set. */
+static struct node_set island_of(const struct explore_state *state, struct node_set awake,
+                                 uint8_t node) {
+    const struct node_set island = set_minus(awake, state->blocked[node]);
+    /* Every node inside must reach exactly the island, and no node outside may reach into it. */
+    for (uint8_t i = 0; i < state->config->elect.nodes; i++) {
+        if (!set_has(awake, i))
+            continue;
+
+        const struct node_set reached = set_minus(awake, state->blocked[i]);
+        const bool inside = set_has(island, i);
+        if (inside && !set_equal(reached, island))
+            return SET_EMPTY;
+        if (!inside && !set_is_empty(set_and(reached, island)))
+            return SET_EMPTY;
+    }
+
+    return island;
+}
+
+/* Do all these nodes acknowledge the leader? */
+static bool is_acknowledged(const struct explore_state *state, uint8_t leader,
+                            struct node_set among) {
+    for (uint8_t i = 0; i < state->config->elect.nodes; i++) {
+        if (!set_has(among, i))
+            continue;
+        if (!elect_acknowledges(&state->node[i].elect, leader, local_us(state, i)))
+            return false;
+    }
+
+    return true;
+}
+
+enum agreement state_judge_agreement(const struct explore_state *state) {
+    const enum quorum_policy policy = state->config->elect.policy;
+    const uint8_t nodes = state->config->elect.nodes;
+    struct node_set members = set_all(nodes), awake = SET_EMPTY, leaders = SET_EMPTY;
+    if (policy == QUORUM_ACTIVE) { /* the list as it will be after its pending changes */
+        members = set_minus(state->active.members, active_leaving(&state->active));
+        members = set_or(members, active_joining(&state->active));
+    }
+
+    for (uint8_t i = 0; i < nodes; i++) {
+        if (state->node[i].life == LIFE_UP)
+            awake = set_with(awake, i);
+        if (holds_lease(state, i))
+            leaders = set_with(leaders, i);
+    }
+
+    /* The first island with a quorum of the members decides.  Its leader must be one of its
+     * nodes. */
+    for (uint8_t i = 0; i < nodes; i++) {
+        const struct node_set island = set_has(awake, i) ? island_of(state, awake, i) : SET_EMPTY;
+        if (set_is_empty(island) || !quorum_holds(policy, nodes, members, island))
+            continue;
+
+        for (uint8_t leader = 0; leader < nodes; leader++) {
+            if (!set_has(set_and(island, leaders), leader))
+                continue;
+            if (is_acknowledged(state, leader, island))
+                return AGREEMENT_REACHED;
+        }
+
+        return AGREEMENT_MISSING;
+    }
+
+    /* Do some awake nodes make a quorum and all reach each other both ways? */
+    if (!quorum_is_connected(policy, nodes, members, awake, state->blocked))
+        return AGREEMENT_NOT_REQUIRED;
+
+    return set_is_empty(leaders) ? LEADER_MISSING : LEADER_PRESENT;
+}
+
+/* Has a leader that all acknowledge just resigned, with nothing else going on? */
+static bool is_handing_over(const struct explore_state *state) {
+    const struct elect_config *config = &state->config->elect;
+    const struct flight *flight = &state->flight[0];
+    const struct message *release = &flight->message;
+    if (state->flight_count != 1 || flight->late)
+        return false;
+    /* The only message must be the resigned leader's resignation, on its first hop. */
+    if (release->kind != MESSAGE_RESIGNATION || release->from != release->origin)
+        return false;
+    if (flight->to != config->next[release->origin])
+        return false; /* not the first attempt */
+    for (uint8_t i = 0; i < config->nodes; i++) {
+        const struct explore_node *node = &state->node[i];
+        if (node->life != LIFE_UP || !set_is_empty(state->blocked[i]))
+            return false;
+        /* The only wait must be the leader's, for the acknowledgement of that hop. */
+        if (node->elect.waiting_count != (i == release->origin ? 1 : 0))
+            return false;
+    }
+
+    return is_acknowledged(state, release->origin, set_all(config->nodes));
+}
+
+int state_judge_bound_ticks(const struct explore_state *state) {
+    const struct timers *timers = &state->config->elect.timers;
+    const int64_t tick_us = state->config->tick_us, slow = PPM_PER_ONE - timers->drift_ppm;
+    int64_t bound_us =
+        is_handing_over(state) ? timers_hand_over_us(timers) : timers_recovery_us(timers);
+
+    const struct node_set all = set_all(state->config->elect.nodes);
+    /* As in a trace, cuts that do not split the ring cleanly may split the votes once.  Only
+     * cuts of single links (BOUND_CUTS) can be like that; the test is whether node 0 lies in an
+     * island. */
+    if (state->config->bound[BOUND_CUTS] > 0 && set_is_empty(island_of(state, all, 0)))
+        bound_us = timers_half_connected_recovery_us(timers);
+    if (state->config->elect.policy == QUORUM_ACTIVE) { /* the list may still have to change */
+        bound_us += state->active.pending_count * timers_membership_delay_us(timers);
+        if (!set_is_empty(active_joining(&state->active)))
+            bound_us += timers_join_us(timers);
+    }
+
+    /* The slowest clock counts `slow` microseconds in a million.  Both divisions round up. */
+    bound_us = (bound_us * PPM_PER_ONE + slow - 1) / slow;
+    return (int)((bound_us + tick_us - 1) / tick_us);
+}

@@ -1,0 +1,182 @@
+/* Random walks through the states of the built-in election, beside the search.
+ *
+ * With many faults, a breadth-first search runs out of memory before the first leader is elected.
+ * A walk gets deep at once.  It proves nothing, but what it finds is real: it makes the moves of
+ * the search, under the same judges.  Each walk uses only some kinds of fault (Groce and others,
+ * "Swarm testing", 2012).  Steps are counted, not timed, so the walks are the same in every run.
+ */
+#include "harness/model_checker/walks.h"
+
+#include <string.h>
+
+#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_state.h"
+#include "harness/model_checker/moves.h"
+#include "harness/model_checker/pack.h"
+#include "harness/model_checker/reduce.h"
+#include "harness/model_checker/search.h"
+#include "harness/model_checker/search_election.h"
+#include "harness/model_checker/state_checker.h"
+#include "core/base/rng.h"
+#include "core/base/time.h"
+#include "core/checker/safety_checker.h"
+#include "core/checker/violations.h"
+#include "core/trace/property.h"
+
+enum {
+    WALK_STEPS_MAX = 600,
+    SHARE = 64,          /* transitions of the search for each step of a walk */
+    AHEAD_MIN = 1 << 20, /* transitions: a search with fewer answers soon enough by itself */
+    AHEAD_MAX = 1 << 25, /* walks get no further ahead of the search: half a second */
+};
+#define REPAIRS (1u << MOVE_REVIVE | 1u << MOVE_RESUME | 1u << MOVE_HEAL)
+
+/* Draws the next move and returns its index.  Of the faults in `kinds` (a bit for each enum
+ * move_kind) first a kind is drawn, then a move: there are many more cuts than kills.  If there
+ * is none, it is a move that needs no new fault. */
+static uint8_t choose_move(struct rng *rng, const struct move *moves, int count, uint32_t kinds) {
+    const uint64_t order = rng_next(rng);
+    uint32_t best = 0;
+    for (int i = 0; i < count; i++) {
+        /* Rank 1 is a plain move.  A fault whose kind is not in `kinds` keeps rank 0, and loses
+         * to it. */
+        uint32_t rank = moves[i].kind <= MOVE_TICK_LATE ? 1 : 0;
+        /* Each kind has three random bits of `order` as its rank, above that of plain moves.
+         * The shift is (3 * kind) % 62, so that all three bits lie within the 64. */
+        if (rank == 0 && (kinds >> moves[i].kind & 1) != 0)
+            rank = 2 + (uint32_t)(order >> 3 * moves[i].kind % 62 & 7);
+        /* The highest wins: by kind, then by a random number.  The low byte carries the index. */
+        rank = rank << 24 | rng_below(rng, 1 << 16) << 8 | (uint32_t)i;
+        if (rank > best)
+            best = rank;
+    }
+
+    return (uint8_t)best;
+}
+
+/* L1 (recovery) along one path: the bound that ends first, of all states since the last fault. */
+struct recovery {
+    int64_t from_us, until_us;
+    int64_t missed_us; /* the last moment without agreement */
+};
+
+/* Updates the deadline of recovery after a move; `fault` says that the move was one, which
+ * starts it anew.  Returns true, with the violation in *out, if agreement is missing after the
+ * deadline. */
+static bool is_too_slow(struct recovery *self, const struct explore_state *state, bool fault,
+                        struct violation *out) {
+    const int64_t now_us = state->now_us, tick_us = state->config->tick_us;
+    const int64_t until_us = now_us + state_judge_bound_ticks(state) * tick_us;
+    if (fault || until_us < self->until_us)
+        *self = (struct recovery){ now_us, until_us, now_us };
+    /* The two values mean that a quorum is connected but has no agreed leader, or, amid one-way
+     * cuts, no leader at all. */
+    const enum agreement agreement = state_judge_agreement(state);
+    if (agreement != AGREEMENT_MISSING && agreement != LEADER_MISSING)
+        return false;
+
+    self->missed_us = now_us;
+    if (now_us <= self->until_us)
+        return false;
+
+    struct violations violations = { 0 };
+    (void)violations_add(
+        &violations, PROPERTY_L1,
+        "without any further fault agreement is still missing after %d ticks; the bound is %d",
+        (int)((now_us - self->from_us) / tick_us),
+        (int)((self->until_us - self->from_us) / tick_us));
+    *out = violations.v[0];
+    return true;
+}
+
+/* Makes one random walk of at most steps_max moves, with pauses between its faults, and records
+ * it in *path.  Returns whether it violates something.  Else it ends when the ring has come to
+ * rest: a leader has been agreed for longer than a vote lasts. */
+static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
+    const struct explore_config *config = &path->config;
+    struct explore_state state;
+    struct move_log log;
+    /* Only the events that the judge needs are logged. */
+    log.complete = false;
+    path->start = rng_below(rng, (uint32_t)explore_starts(config));
+    explore_start(&state, config, path->start, &log);
+    reduce_normalize(&state);
+
+    /* Each kind of fault is in this walk with a chance of one half; repairs always are.  The
+     * numbers for pauses here and below are only a choice of how to spread the faults. */
+    struct recovery recovery = { .until_us = TIME_NEVER };
+    uint32_t kinds = (uint32_t)rng_next(rng) | REPAIRS;
+    int pause = (int)rng_below(rng, 40); /* steps until the next fault */
+    for (path->length = 0; path->length < steps_max; pause--) {
+        /* A ring at rest ends the walk if no more faults may come, or if the pause is over and
+         * none was possible: a fault would have begun a new pause. */
+        const bool rests = state.now_us - recovery.missed_us > config->elect.timers.vote_timeout_us;
+        if (rests && (pause < 0 || kinds == 0))
+            break;
+
+        struct move moves[MOVES_MAX];
+        struct judge_safety judge;
+        uint8_t packed[PACK_BYTES_MAX];
+        const int count = explore_moves(&state, moves);
+        const uint8_t at = choose_move(rng, moves, count, pause > 0 ? 0 : kinds);
+        path->move[path->length++] = at;
+        /* The judge is rebuilt from the state before each move.  The faults that stay unused are
+         * noted for shrinking the path. */
+        state_judge_resume(&judge, &state);
+        explore_apply(&state, moves[at], &log);
+        memcpy(path->left, state.left, sizeof path->left);
+        if (state_judge_move(&judge, &state, &log, &path->violation))
+            return true;
+
+        reduce_normalize(&state);
+        if (pack_state(&state, packed) == 0)
+            break; /* beyond the bounds */
+        const bool fault = moves[at].kind >= MOVE_FIRST_FAULT;
+        if (config->liveness && is_too_slow(&recovery, &state, fault, &path->violation))
+            return true;
+        if (moves[at].kind <= MOVE_TICK_LATE)
+            continue;
+
+        /* After a fault or a repair comes a pause of up to 2, 4, 8, 16 or 32 steps. */
+        recovery.missed_us = state.now_us;
+        pause = 1 + (int)rng_below(rng, 2u << rng_below(rng, 5));
+        if (rng_below(rng, 8) == 0)
+            kinds = 0; /* what is broken now stays so */
+    }
+
+    return false;
+}
+
+bool walks_scout(void *context, const struct search_stats *stats) {
+    struct walks *self = context;
+    struct explore_result *result = self->result;
+
+    /* Estimates the transitions that the search will have made after four more levels, if it
+     * grows as it did in the last one (self->transitions is the count at the previous call).
+     * Above AHEAD_MAX, the walks only keep pace with the search. */
+    const double now = (double)stats->transitions;
+    const double growth = self->transitions > 0 ? now / (double)self->transitions : 1;
+    double ahead = now * growth * growth * growth * growth;
+    if (ahead > AHEAD_MAX)
+        ahead = now > AHEAD_MAX ? now : AHEAD_MAX;
+
+    self->transitions = stats->transitions;
+
+    struct explore_path path = { .config = result->path.config, .loop = -1, .walked = true };
+    while (ahead >= AHEAD_MIN && (double)self->steps * SHARE < ahead &&
+           (self->interrupted == NULL || !self->interrupted())) {
+        const bool first = !result->violated;
+        const bool found =
+            walk(&self->rng, &path, first ? WALK_STEPS_MAX : result->path.length - 1);
+        /* The start counts as a step, so that even empty walks use up the share. */
+        self->steps += (uint64_t)path.length + 1;
+        if (!found)
+            continue;
+        result->path = path;
+        result->violated = true;
+        if (first)
+            return true;
+    }
+
+    return false;
+}

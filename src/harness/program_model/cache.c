@@ -1,0 +1,958 @@
+/* The cache of answers of the model checker.  It asks the programs that play the nodes what they
+ * answer to each input, and remembers that for the search. */
+#include "harness/program_model/cache.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "harness/program_model/index.h"
+#include "harness/program_model/program_check.h"
+#include "harness/model_checker/config.h"
+#include "harness/model_checker/search.h"
+#include "core/base/error.h"
+#include "core/base/json.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "core/trace/property.h"
+#include "core/trace/term.h"
+#include "runtime/program/response.h"
+#include "runtime/program/response_diff.h"
+#include "runtime/program/startup_check.h"
+#include "runtime/program/node_protocol.h"
+#include "runtime/program/process.h"
+#include "runtime/threads/buffer.h"
+#include "runtime/threads/sys.h"
+
+enum {
+    FIRST_ENTRIES = 1024,
+    SUBSETS_MAX = 6,    /* of up to so many messages any subset may leave; of more, any prefix */
+    RANDOM_STEPS = 100, /* in cache_verify() */
+    SEED_TRIALS = 500,  /* answers that cache_depends_on_seed() asks for, at least */
+    LATER_MS = 1000000000,
+};
+
+/* Of the answers of a kind, so many at the beginning are asked twice, and then one in so many. */
+enum { CLOCK_SAMPLES = 64, CLOCK_ONE_IN = 64, INIT_SAMPLES = 4, INIT_ONE_IN = 256 };
+
+/* Seeds that differ are multiples of this: 2^4 * 3^2 * 5^3 * 7 * 11 * 13.  So a seed that serves as
+ * a unique number is unique, while `150 + seed % 150` stays what it is with 0. */
+enum { SEED_UNIT = 18018000, SEEDS_OF_NODE = 23 };
+/* In the exhaustive search with a clock, the seeds of neighbours are so far apart.  Equal timeouts
+ * would make all nodes candidates at once, and there are too many orders of that to get any
+ * further. The random runs have tried it. */
+enum { SEED_STAGGER = 50 };
+_Static_assert(1LL * SEED_UNIT * SEEDS_OF_NODE * EXPLORE_NODES_MAX <= INT32_MAX,
+               "a seed is an int");
+
+uint16_t cache_fail(struct cache *self, enum err err, const char *text) {
+    if (self->err != ERR_NONE)
+        return 0;
+    if (text == NULL)
+        text = "out of memory for the search";
+    self->err = err_describe(&self->info, err, "%s", text);
+    return 0;
+}
+
+void *cache_allocated(struct cache *self, void *memory) {
+    if (memory == NULL)
+        cache_fail(self, ERR_NO_MEMORY, NULL);
+    return memory;
+}
+
+uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, uint32_t number) {
+    /* The table is doubled whenever it would get more than half full. */
+    const struct index old = *index;
+    const uint32_t size = old.entry == NULL ? 0 : old.mask + 1;
+    if (old.entry == NULL || 2 * (old.count + 1) > size) {
+        const uint32_t larger = size == 0 ? FIRST_ENTRIES : 2 * size;
+        struct index_entry *entry = calloc(larger, sizeof *entry);
+        if (entry == NULL)
+            return cache_fail(self, ERR_NO_MEMORY, NULL);
+
+        *index = (struct index){ entry, larger - 1, old.count };
+        /* Free entries have the key 0, which no caller uses, so copying them changes nothing. */
+        for (uint32_t i = 0; i < size; i++)
+            *index_entry(index, old.entry[i].key) = old.entry[i];
+        free(old.entry);
+    }
+
+    *index_entry(index, key) = (struct index_entry){ key, number };
+    index->count++;
+    return number;
+}
+
+/* Frees what a step owns, but not the step itself. */
+static void free_step(struct step *step) {
+    if (!step->shares_answer)
+        answer_free(&step->answer);
+    free(step->outcome);
+    free(step->exit);
+}
+
+void cache_close(struct cache *self) {
+    for (int node = 0; node < EXPLORE_NODES_MAX; node++)
+        process_close(&self->process[node]);
+    process_close(&self->spare);
+    for (uint32_t i = 1; i <= self->steps; i++)
+        free_step(&self->step[i]);
+    for (uint32_t i = 1; i <= self->values; i++)
+        free(self->value[i]);
+
+    free(self->step);
+    free(self->value_index.entry);
+    free(self->set_index.entry);
+    free(self->local_index.entry);
+    free(self->step_index.entry);
+}
+
+/* ---- JSON values and local states ---- */
+
+/* Copies a JSON value to `out` without its blanks.  Unless `rename` is NULL, the name of each
+ * node n is replaced by that of rename[n].  Returns a fingerprint of the copy; it is a sum over
+ * the members, so the order of an object's keys does not matter. */
+static uint64_t copy_json(const struct cache *self, const char *value, const uint8_t *rename,
+                          struct text *out) {
+    const enum json_type type = json_type_of(value);
+    const size_t start = out->length;
+    if (type == JSON_OBJECT || type == JSON_LIST) {
+        uint64_t sum = type;
+        struct json_member member;
+        text_add_char(out, type == JSON_OBJECT ? '{' : '[');
+
+        for (uint64_t i = 0; json_next(&value, &member); i++) {
+            /* A member is hashed with its name or, in a list, where the order matters, its
+             * position. */
+            uint64_t pair[2] = { i, 0 };
+            if (i > 0)
+                text_add_char(out, ',');
+            if (type == JSON_OBJECT) {
+                pair[0] = copy_json(self, member.name, rename, out);
+                text_add_char(out, ':');
+            }
+
+            pair[1] = copy_json(self, member.value, rename, out);
+            sum += search_fingerprint(pair, sizeof pair);
+        }
+
+        text_add_char(out, type == JSON_OBJECT ? '}' : ']');
+        return search_fingerprint(&sum, sizeof sum);
+    }
+
+    const bool string = type == JSON_STRING;
+    /* program_peer_name() is what the programs call a node.  Any string that equals such a name,
+     * also a key, is taken to mean that node. */
+    for (uint8_t node = 0; string && rename != NULL && node < self->header->elect.nodes; node++) {
+        if (json_string_is(value, program_peer_name(self->header, node).data))
+            text_addf(out, "\"%s\"", program_peer_name(self->header, rename[node]).data);
+    }
+
+    /* Unless it was renamed above, the value is copied as it is.  json_length() needs something
+     * to follow a number or literal, which here may be the whole text. */
+    if (out->length == start)
+        text_add_n(out, value, string ? json_length(value) : strcspn(value, ",]} \t\r\n"));
+
+    return search_fingerprint(out->data + start, out->length - start);
+}
+
+uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename) {
+    struct text text = text_in(self->line, sizeof self->line);
+    /* Values with equal fingerprints are taken to be equal; their texts are not compared. */
+    const uint64_t key = copy_json(self, json, rename, &text);
+    const uint32_t known = index_find(&self->value_index, key);
+    if (known != 0)
+        return (uint16_t)known;
+
+    if (self->values == NUMBERS_MAX) {
+        return cache_fail(self, ERR_BUDGET,
+                          "the nodes send more than 65,000 different values: keep clocks and "
+                          "counters out of messages and `memory`");
+    }
+
+    char *copy = strdup(text.data);
+    if (copy == NULL)
+        return cache_fail(self, ERR_NO_MEMORY, NULL);
+
+    self->value[++self->values] = copy;
+    self->bytes += text.length + 1 + sizeof copy;
+    return (uint16_t)cache_index_add(self, &self->value_index, key, self->values);
+}
+
+uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool alone) {
+    /* A set is a list in falling order, so equal sets get one number. */
+    const uint32_t key = (uint32_t)set << 16 | value;
+    const struct value_set old = self->set[set];
+    uint16_t with = old.highest == value ? set : (uint16_t)index_find(&self->set_index, key);
+    if (with != 0 || !alone || self->err != ERR_NONE)
+        return with;
+
+    /* Keep the order: a lower value is inserted into the rest, and the highest put on top again. */
+    if (old.highest > value) {
+        with = cache_set_with(self, cache_set_with(self, old.rest, value, true), old.highest, true);
+    } else {
+        if (self->sets == NUMBERS_MAX)
+            return cache_fail(self, ERR_BUDGET, "too many sets");
+        with = (uint16_t)++self->sets;
+        self->set[with] = (struct value_set){ value, set };
+    }
+
+    return (uint16_t)cache_index_add(self, &self->set_index, key, with);
+}
+
+uint16_t cache_local(struct cache *self, const struct local *local) {
+    const uint64_t key = search_fingerprint(local, offsetof(struct local, killed));
+    const uint32_t known = index_find(&self->local_index, key);
+    if (known != 0)
+        return (uint16_t)known;
+    if (self->locals == NUMBERS_MAX) {
+        return cache_fail(self, ERR_BUDGET,
+                          "the nodes have more than 65,000 different memories: keep clocks and "
+                          "counters out of `memory`");
+    }
+
+    memcpy(&self->local[++self->locals], local, offsetof(struct local, killed));
+    self->bytes += sizeof *local;
+    return (uint16_t)cache_index_add(self, &self->local_index, key, self->locals);
+}
+
+/* Returns the local state of a node that does not run: it has only its stored value, and the
+ * part of its reports that outlasts a crash. */
+static uint16_t dead_local(struct cache *self, uint8_t node, struct reported reported,
+                           uint16_t stored) {
+    struct local dead;
+    /* Local states are compared as bytes, so the padding must be zero, too. */
+    memset(&dead, 0, sizeof dead);
+    dead.node = node;
+    dead.reported = reported_dead(&reported);
+    dead.stored = stored;
+    return cache_local(self, &dead);
+}
+
+uint16_t cache_killed(struct cache *self, uint16_t number) {
+    struct local *local = &self->local[number];
+    if (local->killed == 0)
+        local->killed = dead_local(self, local->node, local->reported, local->stored);
+    return local->killed;
+}
+
+/* ---- understanding an answer ---- */
+
+/* Lists the outcomes of a step: the whole answer, which leads to the local state `after`, and
+ * every crash in the middle of it.  `output` has the answer's messages and stores in their
+ * order; a store is a message to NODE_NONE.  An outcome's `done` has a bit for each output that
+ * has happened. */
+static void list_outcomes(struct cache *self, struct step *step, const struct local *after,
+                          const struct send *output, int outputs) {
+    const struct local *before = &self->local[step->local];
+    struct outcome_of_step outcome[OUTCOMES_MAX];
+    uint32_t count = 0;
+    outcome[count++] = (struct outcome_of_step){ (UINT64_C(1) << outputs) - 1,
+                                                 cache_local(self, after), step->sends };
+
+    /* A crash in each run [first, end) of messages between two stores.  One before anything is
+     * done, or after everything, is a move of its own. */
+    uint16_t stored = before->stored;
+
+    for (int first = 0, end = 0; end <= outputs; end++) {
+        if (end < outputs && output[end].to != NODE_NONE)
+            continue;
+
+        const bool subsets = end - first <= SUBSETS_MAX;
+        const uint64_t all = subsets ? (UINT64_C(1) << (end - first)) - 1 : (uint64_t)(end - first);
+        /* Of a short run any subset may have left (`some` is its mask), of a long one any prefix
+         * (`some` is its length).  The first run leaves out "none", and the last "all": those
+         * are the two crashes that are moves of their own. */
+        for (uint64_t some = first == 0; some < all + (end < outputs); some++) {
+            const uint64_t left = subsets ? some : (UINT64_C(1) << some) - 1;
+            struct outcome_of_step crash = { .done = ((UINT64_C(1) << first) - 1) | left << first };
+            struct node_set missed = SET_EMPTY;
+            bool in_order = true; /* on a link, no message overtakes another */
+            for (const struct send *send = step->send; send < step->send + step->sends; send++) {
+                const bool sent = (crash.done >> send->bit & 1) != 0;
+                if (!sent)
+                    missed = set_with(missed, send->to);
+                else if (set_has(missed, send->to))
+                    in_order = false;
+                crash.sends += sent;
+            }
+
+            if (!in_order)
+                continue;
+
+            /* What the node reports is in the answer's last line, so a crash leaves it as
+             * before. */
+            crash.local = dead_local(self, before->node, before->reported, stored);
+            outcome[count++] = crash;
+        }
+
+        if (end < outputs)
+            stored = output[end].body;
+        first = end + 1;
+    }
+
+    step->outcome = cache_allocated(self, malloc(count * sizeof outcome[0]));
+    if (step->outcome == NULL)
+        return;
+
+    memcpy(step->outcome, outcome, count * sizeof outcome[0]);
+    step->outcomes = count;
+}
+
+/* Notes for how long a `state` sets the timer and the lease.  A lease is rounded down, so that no
+ * overlap comes of the rounding. */
+static void take_durations(struct step *step, const struct parsed_line *state) {
+    if ((state->fields & STATE_HAS_WAKE) != 0 && state->wake_us != TIME_NEVER)
+        step->wake_ms = (int32_t)(state->wake_us / US_PER_MS);
+    if ((state->fields & STATE_HAS_LEASE) != 0 || state->denies_lease)
+        step->lease_ms = (int32_t)(state->lease_us / US_PER_MS);
+}
+
+/* Reads the lines of step->answer, and fills in the rest of the step: whether the answer is
+ * wrong, what the node sends and reports, and the outcomes. */
+static void parse_answer(struct cache *self, struct step *step) {
+    const struct local *before = &self->local[step->local];
+    struct local after;
+    memcpy(&after, before, sizeof after);
+    if (step->input == INPUT_WAKE)
+        after.waits = false;
+
+    /* A new life begins as a follower without a leader. */
+    if (step->input >= INPUT_INIT) {
+        after.alive = true;
+        reported_restart(&after.reported);
+    }
+
+    step->wrong = step->end != ANSWER_WHOLE;
+    step->wake_ms = DURATION_KEPT;
+    step->lease_ms = DURATION_KEPT;
+
+    struct send output[OUTPUTS_MAX];
+    uint8_t outputs = 0;
+    unsigned reports = 0;
+    const char *line;
+
+    for (size_t at = 0, length; answer_next(&step->answer, &at, &line, &length);) {
+        struct parsed_line parsed;
+        if (!program_parse(self->header, line, length, &parsed, NULL))
+            step->wrong = true;
+        if (parsed.kind == PARSED_UNKNOWN)
+            step->wrong = true;
+        if (parsed.kind == PARSED_READY)
+            self->waived |= parsed.survives.waived;
+
+        /* A `state` changes only the fields that it has. */
+        if (parsed.kind == PARSED_STATE) {
+            if ((parsed.fields & STATE_HAS_WAKE) != 0)
+                after.waits = parsed.wake_us != TIME_NEVER;
+            if ((parsed.fields & STATE_HAS_MEMORY) != 0)
+                after.memory = cache_value(self, parsed.memory, NULL);
+            take_durations(step, &parsed);
+            self->names_leases |= (parsed.fields & STATE_HAS_LEASE) != 0;
+            reports |= reported_update(&after.reported, after.node, &parsed);
+        }
+
+        if (parsed.kind != PARSED_MESSAGE && parsed.kind != PARSED_STORE)
+            continue;
+        if (outputs == OUTPUTS_MAX) {
+            cache_fail(self, ERR_BUDGET,
+                       "an answer has more than 63 messages: too many to explore");
+            return;
+        }
+
+        const bool stores = parsed.kind == PARSED_STORE;
+        const char *json = stores ? parsed.stored_value : parsed.body;
+        const struct send send = { stores ? NODE_NONE : parsed.to, outputs,
+                                   cache_value(self, json, NULL) };
+        output[outputs++] = send;
+        if (stores)
+            after.stored = send.body;
+    }
+
+    /* Sort the messages by receiver, and leave out the stores. */
+    for (uint8_t to = 0; to < self->header->elect.nodes; to++) {
+        for (int i = 0; i < outputs; i++) {
+            if (output[i].to == to)
+                step->send[step->sends++] = output[i];
+        }
+    }
+
+    const bool follows = (reports & REPORTS_FOLLOW) != 0 && after.reported.leader != after.node;
+    step->follows = follows ? after.reported.leader : NODE_NONE;
+    step->leads = reported_leads(&after.reported);
+    step->claims = (reports & REPORTS_LEADS) != 0;
+    step->term = after.reported.term;
+    step->term_falls = term_is_newer(before->reported.term, step->term);
+    self->has_terms |= step->term != TERM_NONE;
+    self->named_terms |= term_is_named(step->term);
+    self->has_leases |= step->leads && step->lease_ms > 0;
+    list_outcomes(self, step, &after, output, outputs);
+}
+
+/* ---- asking a program ---- */
+
+/* Returns the seed of a question.  Where seeds differ, they do so between nodes, and mostly
+ * between a node's terms, lives and times. */
+static uint32_t seed_for(const struct cache *self, const struct local *local, uint32_t input,
+                         uint16_t now_ms) {
+    if (self->other_seed != 0)
+        return self->other_seed;
+
+    const uint32_t stagger = self->method.after_runs ? local->node * (uint32_t)SEED_STAGGER : 0;
+    if (!self->method.seeded && (self->varies & VARY_SEED) == 0)
+        return stagger;
+
+    /* The factors keep the first terms of the first lives apart. */
+    const uint32_t life = input >= INPUT_INIT ? input - INPUT_INIT : 0;
+    const uint32_t term = local->reported.term == TERM_NONE ? 0 : term_number(local->reported.term);
+    const uint32_t turn = (term + 7 * life + now_ms) % SEEDS_OF_NODE;
+    return stagger + SEED_UNIT * (1 + turn * EXPLORE_NODES_MAX + local->node);
+}
+
+/* Returns the body of an input other than `init`, as JSON. */
+static const char *body_of(const struct cache *self, uint32_t input) {
+    if (input < INPUT_WAKE)
+        return self->value[(uint16_t)input];
+    if (input >= INPUT_TELL)
+        return strchr(self->config->messages[input - INPUT_TELL], '{'); /* without blanks before */
+    return input == INPUT_WAKE ? "{\"type\":\"wake\"}" : "{\"type\":\"resign\"}";
+}
+
+/* Writes the line for an input to the process of a node in this local state.  If with_memory,
+ * the line has the memory from which the program is to go on. */
+static void write_input(struct cache *self, const struct local *local, uint32_t input,
+                        uint16_t now_ms, bool with_memory) {
+    struct text line = text_in(self->line, sizeof self->line);
+    /* Another time is far later, and goes on by an odd step, so that it meets every remainder. */
+    const int64_t later_ms = LATER_MS + (int64_t)self->questions++ * 1009 % LATER_MS;
+    /* Value 0 is NULL, which means no memory or, for `init`, nothing stored. */
+    const struct line_head head = { .from = input < INPUT_WAKE ? (uint8_t)(input >> 16) : NODE_NONE,
+                                    .to = local->node,
+                                    .now_ms = (self->varies & VARY_TIME) != 0 ? later_ms : now_ms,
+                                    .seed = seed_for(self, local, input, now_ms),
+                                    .memory = with_memory ? self->value[local->memory] : NULL };
+    /* This writes the line up to its body; the body and a closing brace follow. */
+    program_begin_line(self->header, &head, &line);
+
+    if (input < INPUT_INIT) {
+        text_add(&line, body_of(self, input));
+    } else {
+        program_add_init(self->header, local->node, self->value[local->stored], input - INPUT_INIT,
+                         &line);
+    }
+
+    text_add_char(&line, '}');
+    REQUIRE(!line.cut);
+    /* This fails only if the line cannot be queued.  A program's end shows in its answer. */
+    if (!process_write_line(&self->process[local->node], line.data, line.length))
+        cache_fail(self, ERR_NO_MEMORY, NULL);
+}
+
+/* Replaces a process by the spare one, and starts another while this one answers. */
+static void replace_process(struct cache *self, struct process *process) {
+    /* Files in a program's folder are state that the search cannot roll back; the caller reports
+     * it. */
+    self->wrote_files |= process_has_files(process);
+    process_close(process);
+    while (process->pid == 0 && self->err == ERR_NONE) { /* twice, if there was no spare one yet */
+        *process = self->spare;
+        memset(&self->spare, 0, sizeof self->spare);
+        self->err = process_start(&self->spare, self->launcher, self->command, &self->info);
+    }
+}
+
+/* Reads a node's next answer into *out, and returns how it ended.  If the machine is too busy for
+ * it, the search fails. */
+static enum answer_end read_answer(struct cache *self, uint8_t node, int64_t timeout_ns,
+                                   struct answer *out) {
+    const enum answer_end end = answer_read(out, &self->process[node], timeout_ns);
+    if (end == ANSWER_STARVED)
+        self->err = answer_starved(node_name(node), &self->info);
+    return end;
+}
+
+/* How a question is put. */
+enum asking {
+    ASK_ON,          /* the process goes on from where its last answer has left it */
+    ASK_WITH_MEMORY, /* it is given the memory of the local state */
+    ASK_USED,        /* an `init` goes to a process that has had one before */
+};
+
+/* Asks the node's program, and fills in a step that has only its question so far.  Except with
+ * ASK_USED, an `init` goes to a new process, because a crash leaves nothing but what was stored. */
+static void ask(struct cache *self, struct step *step, enum asking how) {
+    const struct local *local = &self->local[step->local];
+    struct process *process = &self->process[local->node];
+    const bool init = step->input >= INPUT_INIT, exited = process->pid == 0;
+    const bool starts = init && (how != ASK_USED || exited);
+    if (exited || (starts && self->used[local->node]))
+        replace_process(self, process);
+    if (self->err != ERR_NONE)
+        return;
+
+    self->used[local->node] = true;
+    if (exited && !init) { /* the new process must learn its name first */
+        write_input(self, &(struct local){ .node = local->node }, INPUT_INIT + 1, 0, false);
+        if (read_answer(self, local->node, ANSWER_INIT_NS, &step->answer) == ANSWER_STARVED)
+            return;
+    }
+
+    write_input(self, local, step->input, step->now_ms, how == ASK_WITH_MEMORY);
+    /* The timeout for an `init` allows for the program's start. */
+    step->end =
+        read_answer(self, local->node, starts ? ANSWER_INIT_NS : ANSWER_STEP_NS, &step->answer);
+    if (step->input == INPUT_INIT + 1 && starts && self->err == ERR_NONE)
+        self->err =
+            first_answer_check(self->header, process, &step->answer, step->end, &self->info);
+
+    /* Output that is left after the `state` breaks the protocol. */
+    if (step->end == ANSWER_WHOLE && buffer_bytes(&process->output) > 0)
+        step->end = ANSWER_EXTRA;
+    /* The program has exited: keep the words for how, which the counterexample will show. */
+    if (step->end == ANSWER_ENDED) {
+        struct text exit = text_local(EVENT_TEXT_BYTES);
+        process_describe_exit(process, &exit);
+        step->exit = strdup(exit.data);
+        if (step->exit == NULL)
+            step->end = ANSWER_NO_MEMORY;
+    }
+
+    if (step->end == ANSWER_NO_MEMORY)
+        cache_fail(self, ERR_NO_MEMORY, NULL);
+    parse_answer(self, step);
+}
+
+static bool repeats(struct cache *self, uint32_t number, bool with_memory, struct memory_gap *gap);
+
+/* Ends the search, so that it is begun again as self->needed says. */
+static void give_up_method(struct cache *self) {
+    cache_fail(self, ERR_BUDGET, "these programs need another kind of search");
+}
+
+/* Asks for the newest step, which starts a later life.  With a clock there is such a step for each
+ * time, and with --tell mostly for many stored values; a new process for each would take longer
+ * than all the rest.  So a used process is asked, as long as samples show that it answers as a new
+ * one does. */
+static void ask_init_again(struct cache *self, struct step *step) {
+    ask(self, step, ASK_USED);
+    const bool is_sample = ++self->inits <= INIT_SAMPLES || self->inits % INIT_ONE_IN == 0;
+    if (!step->wrong && (!is_sample || repeats(self, self->steps, true, NULL)))
+        return;
+
+    self->needed.fresh_inits = true;
+    give_up_method(self);
+}
+
+/* Is the answer of the newest step another at a later time, and the same again at its own? */
+static bool depends_on_time(struct cache *self) {
+    self->varies = VARY_TIME;
+    const bool same = repeats(self, self->steps, true, NULL);
+    self->varies = 0;
+    return !same && repeats(self, self->steps, true, NULL);
+}
+
+/* Without a clock: ends the search if the newest step shows that one is needed.  It does if it has
+ * a lease, or is a sample whose answer is another at a later time, and only then.  What samples
+ * miss, cache_verify() finds at the end. */
+static void watch_for_clock(struct cache *self, const struct step *step) {
+    const bool is_sample = self->steps <= CLOCK_SAMPLES || self->steps % CLOCK_ONE_IN == 0;
+    self->needed.timed = self->has_leases && explore_judges(self->config, PROPERTY_S2);
+
+    /* Twice, for a count that is missing from the memory may change one answer, too. */
+    if (!self->needed.timed && is_sample && step->input < INPUT_INIT)
+        self->needed.timed = depends_on_time(self);
+    if (self->needed.timed && !self->has_leases)
+        self->needed.timed = depends_on_time(self);
+
+    if (self->needed.timed)
+        give_up_method(self);
+}
+
+/* A program need not answer what a scenario tells it, so its silence breaks no rule.  But then its
+ * `memory` is not known, and the search cannot go on. */
+static void refuse_silence(struct cache *self, const struct step *step) {
+    const bool is_told = step->input >= INPUT_TELL && step->input < INPUT_INIT;
+    if (!is_told || step->end != ANSWER_SILENT || step->answer.count > 0)
+        return;
+
+    cache_fail(self, ERR_USAGE,
+               text_temp("%s does not answer %s: every answer has to end with a `state`, "
+                         "also one to a message of --tell",
+                         node_name(self->local[step->local].node), body_of(self, step->input)));
+}
+
+uint32_t cache_step(struct cache *self, struct node_question question, enum question_kind kind) {
+    const bool speculative = kind == QUESTION_SPECULATIVE;
+    const uint32_t known = cache_lookup(self, question), input = question.input;
+    if (known != 0 || self->err != ERR_NONE)
+        return known;
+    /* Step 0 is unused.  The array doubles whenever the next number is a power of two. */
+    if ((self->steps & (self->steps + 1)) == 0) {
+        struct step *larger = realloc(self->step, 2 * (self->steps + 1) * sizeof *larger);
+        if (larger == NULL)
+            return cache_fail(self, ERR_NO_MEMORY, NULL);
+        self->step = larger;
+    }
+
+    struct step *step = &self->step[++self->steps];
+    const struct local *node = &self->local[question.local];
+    *step = (struct step){ .local = question.local, .now_ms = question.now_ms, .input = input };
+
+    /* An `init` depends only on the node, its life and what it has stored: spare a process. */
+    const bool many = self->method.timed || self->config->message_count > 0;
+    const bool reuses = many && !self->method.fresh_inits && input > INPUT_INIT + 1;
+    const bool shares = input >= INPUT_INIT && !reuses && !self->method.seeded;
+    for (const struct step *twin = self->step + 1; shares && twin < step; twin++) {
+        const struct local *other = &self->local[twin->local];
+        if (twin->input != input || twin->now_ms != step->now_ms || twin->end != ANSWER_WHOLE)
+            continue;
+        if (other->node != node->node || other->stored != node->stored)
+            continue;
+
+        step->answer = twin->answer;
+        step->shares_answer = true;
+    }
+
+    if (step->shares_answer)
+        parse_answer(self, step);
+    else if (reuses)
+        ask_init_again(self, step);
+    else
+        ask(self, step, ASK_WITH_MEMORY);
+    self->bytes += sizeof *step + step->outcomes * sizeof *step->outcome;
+
+    refuse_silence(self, step);
+    if (self->err == ERR_NONE && !self->method.timed && !step->wrong)
+        watch_for_clock(self, step);
+    if (self->err != ERR_NONE)
+        return 0;
+
+    /* A process that hangs would be blamed for the next question, too, so it is killed.  After a
+     * wrong answer to the first `init` there is no next question. */
+    if (step->wrong && input != INPUT_INIT + 1)
+        process_kill(&self->process[node->node]);
+    if (step->wrong && speculative)
+        return self->steps;
+
+    return cache_index_add(self, &self->step_index, question_key(question), self->steps);
+}
+
+uint32_t cache_first_step(struct cache *self, uint8_t node) {
+    const uint16_t unborn = dead_local(self, node, reported_none(), 0);
+    return cache_step(self, (struct node_question){ unborn, .input = INPUT_INIT + 1 },
+                      QUESTION_REAL);
+}
+
+/* ---- is `memory` all that a node needs? ---- */
+
+/* Returns the local state after the whole answer of a step. */
+static uint16_t local_after(const struct cache *self, uint32_t step) {
+    return self->step[step].outcome[0].local;
+}
+
+/* Asks for step `number` again, as ask() does.  Returns true if the answer has the same effect
+ * as before, or if there was an error.  Otherwise `gap`, unless it is NULL, gets the first
+ * difference of the two answers. */
+static bool repeats(struct cache *self, uint32_t number, bool with_memory, struct memory_gap *gap) {
+    const struct step *step = &self->step[number];
+    struct step again = { .local = step->local, .now_ms = step->now_ms, .input = step->input };
+    ask(self, &again, with_memory ? ASK_WITH_MEMORY : ASK_ON);
+    if (self->err != ERR_NONE) {
+        free_step(&again);
+        return true;
+    }
+
+    /* The effect is the local state after the whole answer, its number of outputs, and its
+     * messages. */
+    bool same = again.outcome[0].local == step->outcome[0].local &&
+                again.outcome[0].done == step->outcome[0].done && again.sends == step->sends;
+    for (int i = 0; same && i < step->sends; i++)
+        same = again.send[i].to == step->send[i].to && again.send[i].body == step->send[i].body;
+    same &= again.wrong == step->wrong;
+    if (self->method.timed)
+        same &= again.wake_ms == step->wake_ms && again.lease_ms == step->lease_ms;
+    else if (explore_judges(self->config, PROPERTY_S2))
+        same &= !again.leads || again.lease_ms <= 0; /* it has a lease only at another time */
+
+    if (!same && gap != NULL) {
+        struct text text = text_in(gap->difference, sizeof gap->difference);
+        const char *exit = step->exit != NULL ? step->exit : again.exit;
+        contrast_answers(&step->answer, &again.answer, &text);
+        if (exit != NULL)
+            text_addf(&text, " (it ended with %s)", exit);
+    }
+
+    /* A process that has gone wrong would be blamed for the next question, too. */
+    if (again.wrong)
+        process_kill(&self->process[self->local[step->local].node]);
+
+    free_step(&again);
+    return same;
+}
+
+bool cache_depends_on_seed(struct cache *self) {
+    /* If the steps are few, they are asked for several times, since a node may do something only
+     * now and then. */
+    struct rng rng;
+    bool same = true;
+    if (self->steps == 0)
+        return false;
+
+    rng_init(&rng, 0);
+    for (uint32_t trial = 0; (trial < self->steps || trial < SEED_TRIALS) && same; trial++) {
+        const uint32_t number = 1 + trial % self->steps;
+        const struct step *step = &self->step[number];
+        /* A wrong answer is no standard to compare with, and each `init` takes a new process. */
+        const bool is_first = step->input == INPUT_INIT + 1 && trial < self->steps;
+        if (step->wrong || (step->input >= INPUT_INIT && !is_first))
+            continue;
+
+        self->other_seed = 1 + rng_below(&rng, INT32_MAX);
+        same = repeats(self, number, true, NULL);
+    }
+
+    self->other_seed = 0;
+    return !same;
+}
+
+bool cache_depends_on_real_time(struct cache *self, struct memory_gap *gap) {
+    /* Waits for a second before the first wake that has changed nothing, and asks for all those
+     * again.  A node that keeps a deadline by its own clock then answers otherwise. */
+    bool waited = false;
+    for (uint32_t i = 1; i <= self->steps; i++) {
+        const struct step *step = &self->step[i];
+        if (step->wrong || step->input != INPUT_WAKE || step->sends > 0)
+            continue;
+        if (self->local[local_after(self, i)].memory != self->local[step->local].memory)
+            continue;
+
+        if (!waited)
+            (void)sys_poll(NULL, 0, NS_PER_S);
+        waited = true;
+        if (!repeats(self, i, true, gap))
+            return true;
+    }
+
+    return false;
+}
+
+/* Names an input for the user, for example: "vote" from B. */
+static void describe_input(const struct cache *self, uint32_t input, struct text out) {
+    if (input >= INPUT_INIT) {
+        text_add(&out, "\"init\"");
+        return;
+    }
+
+    const char *type = json_find(body_of(self, input), "type");
+    if (type != NULL)
+        json_quote(type, &out);
+    if (input < INPUT_WAKE)
+        text_addf(&out, " from %s", program_peer_name(self->header, (uint8_t)(input >> 16)).data);
+}
+
+/* Is this the first `init` of its node with this life and this stored value? */
+static bool is_new_init(const struct cache *self, uint32_t number) {
+    const struct step *step = &self->step[number];
+    const struct local *local = &self->local[step->local];
+    for (const struct step *other = self->step + 1; other < step; other++) {
+        if (other->input == step->input && self->local[other->local].node == local->node &&
+            self->local[other->local].stored == local->stored)
+            return false;
+    }
+
+    return true;
+}
+
+/* Does the answer of this step, although the program is given its memory, depend on which `init`
+ * its process has read?  Each try takes a new process, so only the first few are made. */
+static bool depends_on_init(struct cache *self, uint32_t number) {
+    enum { INITS_MAX = 8 };
+    const uint8_t node = self->local[self->step[number].local].node;
+    int tried = 0, same = 0;
+
+    for (uint32_t i = 1; i <= self->steps && tried < INITS_MAX; i++) {
+        const struct step *init = &self->step[i];
+        if (init->input < INPUT_INIT || init->wrong || self->local[init->local].node != node)
+            continue;
+        if (!is_new_init(self, i))
+            continue;
+
+        /* Twice, for an answer that varies by itself says nothing about `init`. */
+        (void)repeats(self, i, true, NULL);
+        const bool is_same = repeats(self, number, true, NULL);
+        if (is_same != repeats(self, number, true, NULL))
+            return false;
+
+        tried++;
+        same += is_same;
+    }
+
+    return same > 0 && same < tried;
+}
+
+/* Lets one node take these steps, and gives it its memory only where a step does not follow from
+ * the one before.  If `memory` is complete, the node answers as it did when it was given its
+ * memory each time.  Returns false if it does not; *gap then says what differs. */
+static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count,
+                         struct memory_gap *gap) {
+    size_t given = 0, last = 0; /* the last step that came with memory, and the one that differs */
+    for (; last < count; last++) {
+        /* The user has interrupted the check. */
+        if (self->gives_up != NULL && self->gives_up())
+            return true;
+
+        const uint16_t local = self->step[steps[last]].local;
+        if (last > 0 && local_after(self, steps[last - 1]) != local)
+            given = last;
+        if (!repeats(self, steps[last], given == last, gap))
+            break;
+    }
+
+    if (last == count)
+        return true;
+
+    const struct step *step = &self->step[steps[last]];
+    const struct local *local = &self->local[step->local];
+    gap->node = local->node;
+    text_copy(gap->memory, sizeof gap->memory,
+              local->memory != 0 ? self->value[local->memory] : "");
+    describe_input(self, step->input, text_in(gap->input, sizeof gap->input));
+
+    if (step->input < INPUT_INIT && depends_on_init(self, steps[last])) {
+        text_copy(gap->missing, sizeof gap->missing, "\"init\": its \"life\" or \"stored\"");
+        return false;
+    }
+
+    /* What is missing was learned in the latest step from which the difference still shows.  So
+     * begin ever earlier, with memory for the first step only, and look at the last answer
+     * alone.  An `init` ends this, since it starts a new process. */
+    for (size_t first = last; first-- > given && self->step[steps[first]].input < INPUT_INIT;) {
+        bool same = true;
+        for (size_t i = first; i <= last; i++)
+            same = repeats(self, steps[i], i == first, NULL);
+        if (same)
+            continue;
+
+        describe_input(self, self->step[steps[first]].input,
+                       text_in(gap->missing, sizeof gap->missing));
+        break;
+    }
+
+    return false;
+}
+
+/* A sequence of steps for one node that covers all of its steps. */
+struct tour {
+    uint32_t *step;
+    size_t count;
+    uint32_t *first, *next; /* [local], [step]: lists of the steps from each local state */
+    uint32_t *pending;      /* [step]: not in the tour yet */
+};
+
+/* Returns a step from this local state that is not in the tour yet, or 0. */
+static uint32_t first_pending(const struct tour *tour, uint16_t local) {
+    uint32_t step = tour->first[local];
+    while (step != 0 && !tour->pending[step])
+        step = tour->next[step];
+    return step;
+}
+
+/* Appends every step of the node to the tour, in chains that are as long as possible.  A random
+ * walk follows, because a gap in `memory` may show only when the same thing happens often. */
+static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node) {
+    memset(tour->first, 0, (self->locals + 1) * sizeof *tour->first);
+    for (uint32_t i = self->steps; i > 0; i--) {
+        const struct step *step = &self->step[i];
+        if (self->local[step->local].node != node)
+            continue;
+        if (step->wrong || step->input >= INPUT_INIT)
+            continue;
+
+        tour->next[i] = tour->first[step->local];
+        tour->first[step->local] = i;
+        tour->pending[i] = true;
+    }
+
+    for (uint32_t i = 1; i <= self->steps; i++) {
+        while (tour->pending[i]) {
+            /* Take a pending step from here, or a detour to one, or else jump to step i.
+             * The tour is never empty: the caller has begun it with the node's `init`.  A detour
+             * is followed by a pending step, so the tour grows by at most twice the number of
+             * steps. */
+            const uint16_t here = local_after(self, tour->step[tour->count - 1]);
+            uint32_t step = first_pending(tour, here);
+
+            for (uint32_t via = tour->first[here]; via != 0 && step == 0; via = tour->next[via]) {
+                if (first_pending(tour, local_after(self, via)) != 0)
+                    step = via;
+            }
+
+            if (step == 0)
+                step = i;
+            tour->step[tour->count++] = step;
+            tour->pending[step] = false;
+        }
+    }
+
+    struct rng rng;
+    rng_init(&rng, 0);
+    for (int i = 0; i < RANDOM_STEPS; i++) {
+        uint32_t step = tour->first[local_after(self, tour->step[tour->count - 1])], choices = 0;
+        for (uint32_t each = step; each != 0; each = tour->next[each])
+            choices++;
+        if (choices == 0)
+            return;
+
+        for (uint32_t skip = rng_below(&rng, choices); skip > 0; skip--)
+            step = tour->next[step];
+        tour->step[tour->count++] = step;
+    }
+}
+
+/* Does the last step of a path, if its answer is wrong, go wrong again?  A silence is not waited
+ * for a second time. */
+static bool goes_wrong_again(struct cache *self, const uint32_t *path, size_t length) {
+    const uint32_t last = length > 0 ? path[length - 1] : 0;
+    if (last == 0 || !self->step[last].wrong || self->step[last].end == ANSWER_SILENT)
+        return true;
+    return repeats(self, last, true, NULL);
+}
+
+bool cache_verify(struct cache *self, const uint32_t *path, size_t length, unsigned varies,
+                  struct memory_gap *gap) {
+    /* The longest tour has the `init`, the path, each step with a detour, and the random walk. */
+    const size_t steps = self->steps + 1, longest = 1 + length + 2 * steps + RANDOM_STEPS;
+    /* One allocation holds all four arrays of the tour. */
+    struct tour tour = { .step = calloc(longest + 2 * steps + NUMBERS_MAX + 1, sizeof *tour.step) };
+    if (cache_allocated(self, tour.step) == NULL)
+        return true;
+
+    tour.next = tour.step + longest;
+    tour.pending = tour.next + steps;
+    tour.first = tour.pending + steps;
+
+    memset(gap, 0, sizeof *gap);
+    self->varies = varies;
+    bool same = varies == 0 || goes_wrong_again(self, path, length);
+    for (uint8_t node = 0; node < self->header->elect.nodes && same; node++) {
+        tour.count = 0;
+        tour.step[tour.count++] = cache_first_step(self, node);
+
+        for (size_t i = 0; i < length; i++) {
+            const struct step *step = &self->step[path[i]];
+            /* Step 0 marks a move without an answer, such as a loss or a plain crash. */
+            if (path[i] == 0 || step->wrong || self->local[step->local].node != node)
+                continue;
+            tour.step[tour.count++] = path[i];
+        }
+
+        plan_tour(self, &tour, node);
+        same = verify_steps(self, tour.step, tour.count, gap);
+    }
+
+    self->varies = 0;
+    free(tour.step);
+    return same;
+}

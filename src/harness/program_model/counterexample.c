@@ -1,0 +1,324 @@
+/* The path that the search has found is replayed as events.  They pass through the monitor, which
+ * judges every other trace, too, and so confirms the violation and puts it into words. */
+#include "harness/program_model/counterexample.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "harness/program_model/model_check.h"
+#include "harness/program_model/program_check.h"
+#include "harness/model_checker/config.h"
+#include "harness/model_checker/search_election.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/reasons.h"
+#include "core/checker/monitor.h"
+#include "core/network/make_event.h"
+#include "core/describe/event_text.h"
+#include "core/describe/explanation.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "runtime/io/version.h"
+#include "runtime/session/history.h"
+#include "runtime/session/trace_file.h"
+#include "runtime/session/explanation_search.h"
+
+/* The unit of time for showing the built-in election: a tick is 10 ms, or 12 ms with drifting
+ * clocks, so that their times are round, too. */
+enum { SHOWN_UNIT_US = 10000, SHOWN_UNIT_DRIFT_US = 2400, LINE_BYTES = 1024 };
+
+/* Events go into the monitor, which looks for the one violation, and come out into `judged`. */
+struct path_writer {
+    struct event_sink judged; /* first, so that take_judged_event() finds the rest */
+    struct check *check;
+    struct text steps;
+    struct monitor monitor;
+    struct trace_file trace;
+    bool found; /* the violation */
+
+    struct explore_path path; /* the election: in readable times */
+    struct history history;   /* the election: to ask why things happened */
+    struct moment cursor;     /* in that history */
+    int step, lines;          /* programs: the current step, and its lines so far */
+    int64_t step_us;
+    uint32_t move; /* of the path, to which the current step belongs */
+};
+
+/* Describes an event of the built-in election that is worth a line below its step's heading, and
+ * adds nothing for any other.  `last` says that it is the last event of its step. */
+static void describe_event(const struct event *event, const struct elect_config *elect, bool last,
+                           struct text *out) {
+    const bool is_heartbeat = event->message == MESSAGE_HEARTBEAT;
+    switch (event->kind) {
+    /* Faults are in the step's heading, and the violation is the reason of the verdict. */
+    case EVENT_COMMAND:
+    case EVENT_VIOLATION:
+    case EVENT_LEADER_WRITE:
+        return;
+    case EVENT_DELIVER: /* if anything follows, that says the rest */
+        /* A heartbeat that was sent straight to another node, and after which nothing happens. */
+        if (!last || !event->direct || !is_heartbeat || event->origin == event->to)
+            return;
+        text_addf(out, "%s does not answer", node_name(event->node));
+        return;
+    /* A vote for a heartbeat is an event of its own, so only a refusal or a better candidate is
+     * told. */
+    case EVENT_SEND:
+        if (event->copy_of == 0 &&
+            (event->why == WHY_BETTER || event->why == WHY_FREE_SOON || reason_refuses(event->why)))
+            event_describe_answer(event, out);
+        return;
+    case EVENT_WRITE:
+        /* Only a write that the shared store has refused is news. */
+        if (event->accepted)
+            return;
+        break;
+    case EVENT_DROP:
+        /* A lost message is a step of its own, whose heading says so. */
+        if (event->message == MESSAGE_ACKNOWLEDGEMENT || event->reason == DROP_LOSS)
+            return;
+        break;
+    default:
+        break;
+    }
+
+    event_describe(event, elect, out);
+}
+
+/* Returns whether a line "because ..." is printed below an event; `why` is its explanation.  The
+ * other events give their own reason or need none, unless a rule that was broken on purpose
+ * (--break) made a difference. */
+static bool needs_reason(const struct event *event, const struct why *why) {
+    for (int i = 0; i < why->count; i++) {
+        if (why->line[i].kind == WHY_IS_BROKEN)
+            return true;
+    }
+
+    const enum event_kind kind = event->kind;
+    return kind == EVENT_PRE_VOTE || kind == EVENT_VOTE || kind == EVENT_LEASE ||
+           kind == EVENT_SEND || kind == EVENT_DELIVER || kind == EVENT_SKIP ||
+           (kind == EVENT_ROLE && event->role == ROLE_CANDIDATE);
+}
+
+/* Tells a step of the built-in election and its events, which begin at index `first` of the
+ * history.  For example:
+ *
+ *     13     30 ms  A > C heartbeat of B, term 1 arrives
+ *           C votes for B in term 1 (valid for 50 ms)
+ *             because C is bound by no earlier vote */
+static void tell_step(struct path_writer *self, const struct explore_step *step, size_t first) {
+    struct why why;
+    const struct history *history = &self->history;
+    text_addf(&self->steps, "%4d  %8s  %s\n", step->number, short_time(step->now_us).data,
+              step->heading);
+
+    for (size_t i = first; i < history->count; i++) {
+        struct event event;
+        struct text line = text_local(LINE_BYTES), reason = text_local(LINE_BYTES);
+        describe_event(history_get(history, i, &event), &self->check->header.elect,
+                       i + 1 == history->count, &line);
+        if (line.length == 0)
+            continue;
+
+        text_addf(&self->steps, "          %s\n", line.data);
+        /* Step 0 is the start, which needs no reasons. */
+        if (step->number == 0)
+            continue;
+
+        why_look(history, &self->cursor, i, &why);
+        if (!needs_reason(&event, &why))
+            continue;
+
+        why_add_short(&why, &reason);
+        if (reason.length > 0)
+            text_addf(&self->steps, "            because %s\n", reason.data);
+    }
+
+    if (step->number == self->path.loop)
+        text_add(&self->steps, "----- what follows can repeat for ever -----\n");
+}
+
+/* Is called for each step of the built-in election's replay: gives its events to the monitor and
+ * tells it.  In a counterexample to liveness, it adds a note at the step after which no more
+ * faults happen.  `context` is the path_writer. */
+static void take_step(void *context, const struct explore_step *step) {
+    struct path_writer *self = context;
+    struct explore_path *path = &self->path;
+    const size_t first = self->history.count;
+    for (int i = 0; i < step->events; i++)
+        monitor_event(&self->monitor, &step->event[i]);
+    /* Steps beyond the path's length only repeat its loop. */
+    if (step->number <= path->length)
+        tell_step(self, step, first);
+
+    path->violation.t_us = step->now_us;
+    if (!step->calm || !property_is_liveness(path->violation.property))
+        return;
+
+    /* A livelock breaks nothing at any one moment, so a replay opens at this note. */
+    struct command note = { .kind = COMMAND_NOTE, .from = NODE_NONE, .to = NODE_NONE };
+    struct event event;
+    if (path->loop >= 0) {
+        text_format(note.note, sizeof note.note,
+                    "from here on the next %d steps can repeat for ever",
+                    path->length - path->loop);
+    } else {
+        text_format(note.note, sizeof note.note, "from here on no further fault%s",
+                    path->race ? ", and yet terms keep rising" : "");
+    }
+
+    make_event_command(&event, step->now_us, &note);
+    monitor_event(&self->monitor, &event);
+}
+
+static enum err replay_election(struct path_writer *self, FILE *trace, struct err_info *info) {
+    struct explore_path *path = &self->path;
+    struct trace_header *header = &self->check->header;
+    *path = self->check->election.path;
+    /* This only derives the timers again, in a larger unit that gives readable times. */
+    (void)explore_configure(&path->config,
+                            path->config.drift ? SHOWN_UNIT_DRIFT_US : SHOWN_UNIT_US);
+
+    *header = (struct trace_header){ .subject = header->subject,
+                                     .engine = ENGINE_CHECK,
+                                     .elect = path->config.elect };
+    text_copy(header->program, sizeof header->program, program_version);
+    for (uint8_t i = 0; i < header->elect.nodes; i++)
+        header->ring[i] = i;
+
+    /* a hop within its tick takes some time, though none that the model sees */
+    if (header->elect.timers.hop_us == 0)
+        header->elect.timers.hop_us = 1;
+    if (!history_open(&self->history, header))
+        return err_describe(info, ERR_NO_MEMORY, "out of memory");
+
+    /* That something never ends shows only in the graph of all states; the rest the judges of the
+     * trace must confirm. */
+    const bool liveness = property_is_liveness(path->violation.property);
+    monitor_init(&self->monitor, header, &self->judged);
+    self->monitor.judged = liveness ? 0 : UINT32_C(1) << path->violation.property;
+    trace_file_begin(&self->trace, header, trace);
+    explore_replay(path, take_step, self);
+
+    const bool verified = self->found || liveness;
+    /* Add the violation that the events alone do not show. */
+    if (!self->found)
+        monitor_violation(&self->monitor, &path->violation);
+    trace_file_end(&self->trace, &self->monitor.verdict);
+    history_close(&self->history);
+    if (path->race)
+        text_add(&self->steps,
+                 "----- and so on: the search followed it until terms were too far apart -----\n");
+    if (verified)
+        return ERR_NONE;
+
+    return err_describe(
+        info, ERR_TRACE,
+        "the trace does not show this violation, which is a bug in the model checker");
+}
+
+/* Tells an event of a counterexample of programs.  The first line of a step says what happened
+ * and has the step's number; the others say what came of it. */
+static void tell_program_event(struct path_writer *self, const struct event *event) {
+    const enum event_kind kind = event->kind;
+    if (kind == EVENT_VIOLATION)
+        return;
+
+    /* With a clock, several steps may have the same time. */
+    const uint32_t move = self->check->program.replaying;
+    if (event->t_us > self->step_us || move != self->move) {
+        self->move = move;
+        self->step_us = event->t_us;
+        self->step++;
+        self->lines = 0;
+    }
+
+    /* A start is told by its command or by step 0's heading.  Leases play no part without a clock,
+     * and one without an end says no more than the role. */
+    if (kind == EVENT_START)
+        return;
+    if (kind == EVENT_LEASE &&
+        (!self->check->program.method.timed || event->lease_until_us == TIME_NEVER))
+        return;
+    if (kind == EVENT_STOP && self->lines <= 1)
+        return; /* the line before has said it */
+    /* That all begin as followers goes without saying. */
+    if (kind == EVENT_ROLE && self->step == 0 && event->role == ROLE_FOLLOWER)
+        return;
+
+    struct text line = text_local(LINE_BYTES);
+    if (kind == EVENT_COMMAND)
+        text_add(&line, "--- ");
+    event_describe(event, &self->monitor.header.elect, &line);
+    if (kind == EVENT_SEND)
+        event_add_body(event, &line);
+    if (kind == EVENT_DROP && self->check->program.loses_repeat)
+        text_add(&line, ", since it holds no message twice in a row");
+    if (self->lines++ > 0)
+        text_addf(&self->steps, "          %s\n", line.data);
+    else
+        text_addf(&self->steps, "%4d  %8s  %s\n", self->step, short_time(event->t_us).data,
+                  line.data);
+}
+
+static enum err replay_programs(struct path_writer *self, FILE *trace, struct err_info *info) {
+    struct program_check *check = &self->check->program;
+    text_addf(&self->steps, "   0  %8s  all start at once\n", short_time(0).data);
+    self->lines = 1;
+
+    monitor_init(&self->monitor, &check->header, &self->judged);
+    self->monitor.judged = UINT32_C(1) << check->broken;
+    trace_file_begin(&self->trace, &check->header, trace);
+    const bool replayed = program_check_replay(check, &self->monitor.sink);
+
+    /* Let the time pass for which the judges still wait, as when two nodes have just begun to
+     * lead.  TIME_PAST says that they wait for nothing. */
+    const int64_t open_us = monitor_open_us(&self->monitor, self->monitor.state.now_us);
+    if (open_us != TIME_PAST)
+        monitor_time(&self->monitor, open_us + 1);
+    trace_file_end(&self->trace, &self->monitor.verdict);
+    return replayed ? ERR_NONE : err_describe(info, ERR_NO_MEMORY, "out of memory");
+}
+
+static void take_judged_event(struct event_sink *sink, const struct event *event) {
+    struct path_writer *self = (struct path_writer *)sink;
+    trace_file_event(&self->trace, event);
+    if (check_has_programs(self->check))
+        tell_program_event(self, event);
+    else
+        history_add(&self->history, event);
+    if (event->kind != EVENT_VIOLATION)
+        return;
+
+    self->check->violation = *event;
+    self->found = true;
+    self->monitor.judged = 0; /* once is enough */
+}
+
+enum err counterexample_replay(struct check *check, struct err_info *info) {
+    static const char rest[] = "...\nthe trace has the other steps\n";
+    struct path_writer *self = calloc(1, sizeof *self);
+    if (self == NULL)
+        return err_describe(info, ERR_NO_MEMORY, "out of memory");
+
+    self->judged.put = take_judged_event;
+    self->check = check;
+    self->steps = text_in(check->steps, sizeof check->steps - sizeof rest);
+
+    FILE *trace = check->trace != NULL ? fopen(check->trace, "we") : NULL;
+    const enum err err = check_has_programs(check) ? replay_programs(self, trace, info)
+                                                   : replay_election(self, trace, info);
+    check->has_trace = trace != NULL && fclose(trace) == 0 && self->trace.failure == 0;
+    if (self->steps.cut)
+        text_copy(check->steps + self->steps.length, sizeof rest, rest);
+
+    free(self);
+    return err;
+}

@@ -1,0 +1,1232 @@
+/* A cluster of programs as a model for the search: its states, and the moves between them.
+ *
+ * The first message on a link arrives, arrives and will do so again, or is lost.  A node that asked
+ * for a wake (a timer) is woken, at any moment.  A node crashes, also in the middle of an answer,
+ * and starts again.  A leader is asked to resign, and a node is told a message of --tell.  A link
+ * holds `channel` messages, and none twice in a row; further ones are lost.  Time plays no part,
+ * unless the check has a clock: timed_state.c says what is different then.
+ *
+ * These are judged as in a trace of programs: S1 (at most one leader in a term), S3 (a node's term
+ * never falls), S6 (a node that is followed in a term has led in it) and N1 (programs keep to the
+ * node protocol).  A "calm" search has no faults and judges none of them.  It asks whether a leader
+ * can still come, so it reports one as a "violation" of L1, which ends the search.
+ */
+#include "harness/program_model/model.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "harness/program_model/cache.h"
+#include "harness/program_model/timed_state.h"
+#include "harness/model_checker/config.h"
+#include "harness/model_checker/search.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/trace/property.h"
+#include "core/trace/term.h"
+#include "runtime/program/node_protocol.h"
+
+/* The budget has four bits for each kind of fault; these are its units. */
+enum { KILL = 1, LOSS = 1 << 4, DUPLICATE = 1 << 8, RESIGN = 1 << 12 };
+
+/* The entry of a term holds three sets of nodes, which begin at these bits. */
+enum {
+    LED = 0,                            /* have said that they lead in it */
+    MAY_HAVE_LED = EXPLORE_NODES_MAX,   /* crashed before saying so; without terms, have sent */
+    FOLLOWED = 2 * EXPLORE_NODES_MAX,   /* are followed in it, but had not led by then */
+    SET = (1 << EXPLORE_NODES_MAX) - 1, /* the mask of one set */
+};
+_Static_assert(FOLLOWED + EXPLORE_NODES_MAX <= 16, "three sets fit into an entry");
+
+/* PARALLEL_MIN: a level of the search with fewer states is left to one thread.
+ * PERMUTATIONS_MAX: 5!, for the most nodes that can be explored.
+ * ANY_MOVE: as the `broken` that is looked for, it matches every move. */
+enum { PARALLEL_MIN = 8192, PERMUTATIONS_MAX = 120, ANY_MOVE = PROPERTY_COUNT + 1 };
+enum { SET_MOVES_MAX = 5000, SET_GROWTH_MAX = 2000 }; /* of one state; below successors_max */
+
+/* The expansion of one state. */
+struct expander {
+    struct scope scope;
+    const uint16_t *state;
+    uint16_t *next; /* the state after the current move */
+    struct successors *out;
+    bool alone;            /* programs may be asked */
+    bool unknown;          /* an answer is not in the cache; if alone, message sets have failed */
+    uint32_t added, moves; /* with message sets: messages that were new, and moves so far */
+    /* Without out->next, only one move is wanted: the first, or the first that matches.  end_move()
+     * writes it to `found`, and then sets that pointer to NULL unless it draws. */
+    struct transition *found;
+    const struct action *only; /* of this kind and outcome; NULL: any */
+    uint8_t broken;            /* or ANY_MOVE */
+    uint64_t fingerprint;
+    uint32_t rank; /* of the move that has been drawn so far */
+};
+
+/* Returns how many more faults of one kind may happen.  `unit` is KILL, LOSS, DUPLICATE or
+ * RESIGN.
+ * BOUND_MAX, 15, is the mask of four bits. */
+static unsigned faults_left(const struct explorer *self, const uint16_t *state, unsigned unit) {
+    return state[self->budget] / unit & BOUND_MAX;
+}
+
+/* Returns the budget of faults at the start, packed as in a state. */
+static uint16_t whole_budget(const struct explorer *self) {
+    const uint8_t *bound = self->check->config.bound;
+    return (uint16_t)(bound[BOUND_KILLS] * KILL + bound[BOUND_LOSSES] * LOSS +
+                      bound[BOUND_DUPLICATES] * DUPLICATE + bound[BOUND_RESIGNS] * RESIGN);
+}
+
+int model_faults(const struct explorer *self, const uint16_t *state) {
+    int faults = 0;
+    /* No count is above its bound, so the subtraction never borrows from the next four bits. */
+    for (int used = whole_budget(self) - state[self->budget]; used > 0; used >>= 4)
+        faults += used & BOUND_MAX;
+    if (self->tells != 0)
+        faults += self->check->config.tells - state[self->tells];
+    return faults;
+}
+
+/* ---- links ---- */
+
+/* Removes the first message from the link on which the action's message arrives. */
+static void take_first(const struct explorer *self, uint16_t *state, const struct action *action) {
+    uint16_t *link = state + model_link_at(self, action->from, action->node);
+    for (int i = 1; i < self->channel; i++)
+        link[i - 1] = link[i];
+    link[self->channel - 1] = 0;
+}
+
+/* Puts the messages of an action's answer on their links, as far as its outcome sends them.  A
+ * message is lost if its link is full or already ends with the same one. */
+static struct lost_sends send_all(const struct explorer *self, uint16_t *state,
+                                  const struct action *action) {
+    const struct step *step = &self->cache.step[action->step];
+    const uint64_t done = step->outcome[action->outcome].done;
+    struct lost_sends lost = { 0 };
+
+    for (const struct send *send = step->send; send < step->send + step->sends; send++) {
+        if ((done >> send->bit & 1) == 0)
+            continue;
+
+        uint16_t *link = state + model_link_at(self, action->node, send->to);
+        int count = 0;
+        while (count < self->channel && link[count] != 0)
+            count++;
+        const bool repeated = count > 0 && link[count - 1] == send->body;
+
+        if (!repeated && count < self->channel) {
+            link[count] = send->body;
+            continue;
+        }
+
+        lost.all |= UINT64_C(1) << send->bit;
+        lost.repeated |= (uint64_t)repeated << send->bit;
+        /* Only a second, slower search sets tracks_full, since the flag makes more states. */
+        if (!repeated && self->tracks_full)
+            state[self->full] = 1;
+    }
+
+    return lost;
+}
+
+struct lost_sends model_overflow(const struct explorer *self, const uint16_t *before,
+                                 struct action action) {
+    uint16_t state[STATE_LENGTH_MAX] = { 0 };
+    if (before != NULL)
+        memcpy(state, before, (size_t)self->length * sizeof *state);
+    /* The delivered message makes space first; a duplicated one stays on its link. */
+    if (action.kind == ACTION_DELIVER)
+        take_first(self, state, &action);
+    return send_all(self, state, &action);
+}
+
+/* ---- judging ---- */
+
+static bool is_judged(const struct explorer *self, enum property property) {
+    return explore_judges(&self->check->config, property);
+}
+
+/* Returns the offset in a state of the entry for a term.
+ * Each term number has self->names entries: one, or if terms are named, one for no name and one
+ * for each node.  term % TERM_NAMES is that index. */
+static int term_at(const struct explorer *self, uint32_t term) {
+    if (term == TERM_NONE)
+        return self->links - 1;
+    const uint32_t name = term_is_named(term) ? term % TERM_NAMES : 0;
+    return self->terms + (int)term_number(term) * self->names + (int)name;
+}
+
+/* Has the node led, or may it have, in the term whose entry is at offset `at`?  Leading without
+ * a term counts for every term, and if `at` is the entry for no term, every term counts. */
+static bool has_led(const struct explorer *self, const uint16_t *state, uint8_t node, int at) {
+    const int none = self->links - 1;
+    unsigned sets = state[at] | state[none];
+    for (int i = self->terms; at == none && i < none; i++)
+        sets |= state[i];
+    return ((sets >> LED | sets >> MAY_HAVE_LED) >> node & 1) != 0;
+}
+
+/* Notes in the entry of its term that the action's node leads, or whom it follows.  Returns true
+ * if it is the second node to lead in that term, which violates S1. */
+static bool note_leader(struct explorer *self, uint16_t *state, const struct action *action) {
+    const struct step *step = &self->cache.step[action->step];
+    const int at = term_at(self, step->term);
+    const unsigned me = 1u << action->node;
+    const bool whole = action->outcome == 0;
+
+    /* Without terms, any message may have asked for the lead, so nobody is wrong to follow. */
+    if (step->term == TERM_NONE && step->outcome[action->outcome].sends > 0 &&
+        (state[at] & me) == 0 && is_judged(self, PROPERTY_S6))
+        state[at] = (uint16_t)((state[at] & ~(me << FOLLOWED)) | me << MAY_HAVE_LED);
+
+    if (step->leads && (state[at] & me) == 0) {
+        /* It has not said so in this term, or has crashed first; but others may have heard from
+         * it. */
+        if (!whole || !step->claims) {
+            if (whole || step->outcome[action->outcome].sends > 0)
+                state[at] |= me << MAY_HAVE_LED;
+            return false;
+        }
+
+        /* Message sets allow more than real links, so a leader there proves nothing. */
+        if (!self->led && !self->check->sets)
+            self->led = true;
+        /* LED is 0, so `& SET` and `me` need no shift.  Leaders without terms cannot violate S1. */
+        const bool second = (state[at] & SET) != 0 && step->term != TERM_NONE;
+        state[at] = (uint16_t)((state[at] & ~(me << MAY_HAVE_LED | me << FOLLOWED)) | me);
+        if (second && is_judged(self, PROPERTY_S1))
+            return true;
+    }
+
+    /* If it follows a node that has not led yet, follows_no_leader() will watch that node. */
+    if (whole && step->follows != NODE_NONE && is_judged(self, PROPERTY_S6) &&
+        !has_led(self, state, step->follows, at)) {
+        state[at] |= 1u << step->follows << FOLLOWED;
+    }
+
+    return false;
+}
+
+/* Is a message in flight, or may one have been lost?  It may if a link has been full, or if a
+ * crash or a loss was spent: those are the units of the budget below DUPLICATE. */
+static bool has_news(const struct explorer *self, const uint16_t *state) {
+    bool news =
+        state[self->full] != 0 || (whole_budget(self) - state[self->budget]) % DUPLICATE > 0;
+    for (int i = self->links; i < self->length; i++)
+        news |= state[i] != 0;
+    return news;
+}
+
+/* Is it ruled out that a node which has not led was chosen, in the term whose entry is at offset
+ * `at`?  It is if another node has led that term.  Without terms it is if the node has sent no
+ * message, which note_leader() records only for a node that reports no term. */
+static bool cannot_be_chosen(const struct explorer *self, const uint16_t *state, uint8_t node,
+                             int at) {
+    if (at == self->links - 1)
+        return self->cache.local[state[node]].reported.term == TERM_NONE;
+    return (state[at] >> LED & SET) != 0;
+}
+
+/* Returns whether S6 is violated: a node is followed in a term in which it has not led, and
+ * never can.  Once that node has gone on to a later term the question is settled, and its mark
+ * is taken out of `state`.  `action` has led from `before` to `state`, and has left its node in
+ * `term`. */
+static bool follows_no_leader(const struct explorer *self, const uint16_t *before, uint16_t *state,
+                              const struct action *action, uint32_t term) {
+    for (int at = self->terms; at < self->links; at++) {
+        const unsigned followed = state[at] >> FOLLOWED;
+        for (uint8_t leader = 0; followed >> leader != 0; leader++) {
+            if ((followed >> leader & 1) == 0)
+                continue;
+
+            /* Sets cannot tell whether news is still to come. */
+            const bool is_refuted = cannot_be_chosen(self, state, leader, at);
+            if (self->check->sets && is_refuted)
+                return true;
+            if (self->check->sets)
+                continue;
+
+            /* `in` is the term of this entry: the inverse of term_at(). */
+            const uint32_t number = (uint32_t)((at - self->terms) / self->names);
+            const uint32_t name = (uint32_t)((at - self->terms) % self->names);
+            const uint32_t in =
+                self->names == 1 ? number : term_with_name(number, NODE_NONE) + name;
+            const bool later = term != TERM_NONE && at != self->links - 1 && term > in;
+            const bool settled = leader == action->node && later;
+
+            /* It is no violation yet while the followed node may still learn that it has won: a
+             * message is in flight or may have been lost, or a timer runs.  If it has just gone
+             * on to a later term, a message must be able to explain that. */
+            /* `before` is NULL only at the start, where `term` is TERM_NONE and so nothing is
+             * settled. */
+            bool excused = has_news(self, settled ? before : state);
+            if (settled)
+                excused |= action->kind != ACTION_WAKE;
+            for (int node = 0; !settled && node < self->nodes; node++)
+                excused |= self->cache.local[state[node]].waits;
+            if (is_refuted && !excused && !has_led(self, state, leader, at))
+                return true;
+            if (settled)
+                state[at] &= (uint16_t) ~(1u << leader << FOLLOWED);
+        }
+    }
+
+    return false;
+}
+
+/* ---- moves ---- */
+
+/* Begins a move with a copy of the current state, and returns that copy for the caller to
+ * change. */
+static inline uint16_t *begin_move(const struct expander *self) {
+    return memcpy(self->next, self->state,
+                  (size_t)self->scope.explorer->length * sizeof *self->next);
+}
+
+/* For a random walk: returns whether this move replaces the one drawn so far.  A violation beats
+ * all others, then comes the sort of move that is wanted, then a message, then a wake or
+ * revival, and last a fault.  Within a sort, a random number decides. */
+static bool is_drawn(struct expander *self, const struct action *action) {
+    enum { FAULT, OF_NODE, OF_LINK, WANTED, VIOLATION };
+    const int budget = self->scope.explorer->budget;
+    uint32_t sort = action->from == NODE_NONE ? OF_NODE : OF_LINK;
+    if (self->next[budget] != self->state[budget] || action->kind == ACTION_TELL)
+        sort = FAULT;
+    /* scope.wanted is drawn anew for each step: FAULT, OF_NODE, or a higher number. */
+    if (sort == self->scope.wanted)
+        sort = WANTED;
+    if (action->broken != PROPERTY_COUNT)
+        sort = VIOLATION;
+
+    /* The sort is in the high bits, so it counts first.  The rank is never 0, which means no
+     * move. */
+    const uint32_t rank = sort << 24 | (1 + rng_below(self->scope.rng, 1 << 16));
+    if (rank > self->rank)
+        self->rank = rank;
+    return rank == self->rank;
+}
+
+/* Finishes a move that has led to self->next.  In a search (out->next is set), it adds that
+ * state to the successors, or notes the violation.  Otherwise the caller looks for one move, and
+ * this one is kept in self->found if it matches or is drawn. */
+static void end_move(struct expander *self, const struct action *action) {
+    struct explorer *explorer = self->scope.explorer;
+    struct successors *out = self->out;
+    const uint16_t bytes = (uint16_t)((size_t)explorer->length * sizeof *self->next);
+    if (out->next != NULL && action->broken != PROPERTY_COUNT) {
+        if (self->scope.sets && out->violation != 0)
+            return; /* one is enough */
+        /* The lowest rank is reported: the first property, and then the fewest faults. */
+        const uint32_t rank =
+            (action->broken + 1u) << 8 | (uint32_t)model_faults(explorer, self->next);
+        if (out->violation == 0 || rank < out->violation)
+            out->violation = rank;
+
+        /* A successor without bytes is counted as a transition, but not followed. */
+        successors_add(out, (struct successor){ .fault = true });
+        return;
+    }
+
+    /* The one move that was looked for has been found already. */
+    if (out->next == NULL && self->found == NULL)
+        return;
+    /* With message sets, a move that changes nothing is left out, and too many moves are a
+     * failure. */
+    if (action->broken == PROPERTY_COUNT && action->step != 0 && self->scope.sets) {
+        if (memcmp(self->next, self->state, bytes) == 0)
+            return;
+        self->unknown |= ++self->moves > SET_MOVES_MAX;
+        if (self->unknown)
+            return;
+    }
+
+    const struct local *local = &explorer->cache.local[self->next[action->node]];
+    if (self->scope.guided && action->broken == PROPERTY_COUNT && !local->on_path)
+        return;
+
+    /* The search expects the new state at the end of its buffer, at states + used. */
+    uint16_t *chosen = (uint16_t *)(out->states + out->used);
+    if (self->scope.symmetric)
+        (void)model_symmetry_choose(explorer, self->next, chosen);
+    else
+        memcpy(chosen, self->next, bytes);
+
+    if (out->next != NULL) {
+        successors_add(out, (struct successor){ .bytes = bytes });
+        return;
+    }
+
+    bool matches = self->broken == ANY_MOVE || self->broken == action->broken;
+    if (self->only != NULL)
+        matches &= self->only->kind == action->kind && self->only->outcome == action->outcome;
+    if (self->fingerprint != 0)
+        matches &= self->fingerprint == search_fingerprint(chosen, bytes);
+    if (self->scope.rng != NULL ? !is_drawn(self, action) : !matches)
+        return;
+
+    self->found->action = *action;
+    memcpy(self->found->state, self->next, bytes);
+    /* The first match stays; only a random walk goes on drawing. */
+    if (self->scope.rng == NULL)
+        self->found = NULL;
+}
+
+/* May another fault of this kind happen?  `unit` is KILL, LOSS, DUPLICATE or RESIGN. */
+static bool may_fail(const struct expander *self, unsigned unit) {
+    return !self->scope.calm && faults_left(self->scope.explorer, self->state, unit) > 0;
+}
+
+/* Returns whether the search does not go on into a term: its number is above `highest`, or it
+ * has a name and states are laid out without names. */
+static bool is_beyond(const struct explorer *self, uint32_t term, uint32_t highest) {
+    if (term == TERM_NONE)
+        return false;
+    return term_number(term) > highest || (term_is_named(term) && self->names == 1);
+}
+
+/* Returns the step with which a node answers an input.  Returns 0 and sets self->unknown if the
+ * program would have to be asked while other threads run, or if its answer with message sets is
+ * wrong. */
+static inline uint32_t step_for(struct expander *self, uint8_t node, uint32_t input) {
+    struct cache *cache = &self->scope.explorer->cache;
+    const struct node_question question = { self->state[node],
+                                            timed_now_ms(self->scope.explorer, self->state),
+                                            input };
+    uint32_t step = cache_lookup(cache, question);
+    if (step == 0 && self->alone)
+        step = cache_step(cache, question, self->scope.sets ? QUESTION_SPECULATIVE : QUESTION_REAL);
+    if (self->scope.sets && step != 0 && cache->step[step].wrong)
+        step = 0;
+
+    self->unknown |= step == 0;
+    return step;
+}
+
+/* With message sets: adds a message to its link in self->next, and counts it if it is new there. */
+static inline void add_message(struct expander *self, uint8_t from, struct send send) {
+    struct explorer *explorer = self->scope.explorer;
+    uint16_t *set = self->next + model_link_at(explorer, from, send.to);
+    const uint16_t with = cache_set_with(&explorer->cache, *set, send.body, self->alone);
+    self->added += with != *set;
+    self->unknown |= with == 0 || self->added > SET_GROWTH_MAX;
+    *set = with;
+}
+
+/* Spends a crash of a node in `state`, whose local state is the caller's to set. */
+static void count_crash(const struct explorer *self, uint16_t *state, uint8_t node) {
+    state[self->budget] -= KILL;
+    if (self->crashes != 0)
+        state[self->crashes + node]++;
+}
+
+/* Forgets the crashes of nodes that can never start again, so that more states are equal. */
+static void forget_crashes(const struct explorer *self, uint16_t *state) {
+    if (self->crashes == 0 || faults_left(self, state, KILL) > 0)
+        return;
+    for (int node = 0; node < self->nodes; node++) {
+        if (self->cache.local[state[node]].alive)
+            state[self->crashes + node] = 0;
+    }
+}
+
+/* Does a step leave everything as it is? */
+static bool is_idle(const struct explorer *self, const struct step *step) {
+    const bool sets_time = step->wake_ms != DURATION_KEPT || step->lease_ms != DURATION_KEPT;
+    return step->outcome[0].local == step->local && step->outcome[0].done == 0 &&
+           !(self->now != 0 && sets_time);
+}
+
+/* Gives the action's node an input, and makes a move for each outcome of its answer: the whole
+ * answer, and crashes in the middle while the budget allows them.  Each move is judged. */
+static void give_input(struct expander *self, struct action action, uint32_t input) {
+    struct explorer *explorer = self->scope.explorer;
+    const bool calm = self->scope.calm;
+    action.step = step_for(self, action.node, input);
+    if (action.step == 0)
+        return;
+
+    const struct step *step = &explorer->cache.step[action.step];
+    if (step->wrong || (step->term_falls && is_judged(explorer, PROPERTY_S3))) {
+        /* A calm search does not follow a wrong answer, and does not report it either. */
+        if (calm && step->wrong)
+            return;
+        action.broken = step->wrong ? PROPERTY_N1 : PROPERTY_S3;
+        (void)begin_move(self);
+        end_move(self, &action);
+        return;
+    }
+
+    /* A move into a term beyond the bound is only counted, but it may still settle S6. */
+    if (is_beyond(explorer, step->term, self->scope.terms)) {
+        self->out->beyond_terms++;
+        if (calm)
+            return;
+
+        action.broken = PROPERTY_S6;
+        if (follows_no_leader(explorer, self->state, begin_move(self), &action, step->term))
+            end_move(self, &action);
+        return;
+    }
+
+    /* To tell a node what it ignores would only use up the bound. */
+    if (action.kind == ACTION_TELL && is_idle(explorer, step))
+        return;
+
+    /* --set whole-answers rules out crashes in the middle of an answer. */
+    const bool crashes = may_fail(self, KILL) && !explorer->check->config.whole_answers;
+    for (const uint32_t count = crashes ? step->outcomes : 1; action.outcome < count;
+         action.outcome++) {
+        const struct outcome_of_step *outcome = &step->outcome[action.outcome];
+        uint16_t *next = begin_move(self);
+        if (action.kind == ACTION_DELIVER)
+            take_first(explorer, next, &action);
+        if (action.kind == ACTION_DUPLICATE)
+            next[explorer->budget] -= DUPLICATE;
+        if (action.kind == ACTION_RESIGN)
+            next[explorer->budget] -= RESIGN;
+        if (action.kind == ACTION_TELL)
+            next[explorer->tells]--;
+        if (action.outcome > 0)
+            count_crash(explorer, next, action.node);
+        next[action.node] = outcome->local;
+        forget_crashes(explorer, next);
+        const bool overlaps = explorer->now != 0 && timed_take(explorer, next, action.node, step);
+        /* With message sets, a node that has sent any message of an answer has sent them all. */
+        for (int i = 0; self->scope.sets && outcome->sends > 0 && i < step->sends; i++)
+            add_message(self, action.node, step->send[i]);
+        const uint64_t lost = self->scope.sets ? 0 : send_all(explorer, next, &action).all;
+        if (lost != 0)
+            self->out->overflows += (uint64_t)__builtin_popcountll(lost);
+
+        /* A node that crashes midway has not reported its new term. */
+        const uint32_t term = action.outcome == 0 ? step->term : TERM_NONE;
+        /* A leader that a calm search meets within the user's bound on terms shows that nodes
+         * can lead. */
+        if (calm && step->claims &&
+            !is_beyond(explorer, term, explorer->check->config.highest_term))
+            explorer->led = true;
+        if (calm)
+            action.broken = step->leads ? PROPERTY_L1 : PROPERTY_COUNT;
+        else if (note_leader(explorer, next, &action))
+            action.broken = PROPERTY_S1;
+        else if (overlaps && is_judged(explorer, PROPERTY_S2))
+            action.broken = PROPERTY_S2;
+        else if (follows_no_leader(explorer, self->state, next, &action, term))
+            action.broken = PROPERTY_S6;
+        else
+            action.broken = PROPERTY_COUNT;
+        end_move(self, &action);
+    }
+}
+
+/* Makes the moves for the first message on a link: it arrives, is duplicated or is lost.  At a
+ * dead node it vanishes, which costs no fault.  With message sets, any message of the link may
+ * arrive. */
+static inline void expand_link(struct expander *self, uint8_t from, uint8_t to) {
+    const struct explorer *explorer = self->scope.explorer;
+    const uint16_t body = self->state[model_link_at(explorer, from, to)];
+    if (body == 0)
+        return;
+
+    struct action action = { ACTION_DELIVER, to, from, .broken = PROPERTY_COUNT };
+    const bool alive = explorer->cache.local[self->state[to]].alive;
+    if (self->scope.sets) {
+        const struct value_set *sets = explorer->cache.set;
+        action.kind = ACTION_FROM_SET;
+        for (uint16_t set = body; alive && set != 0; set = sets[set].rest)
+            give_input(self, action, (uint32_t)from << 16 | sets[set].highest);
+        return;
+    }
+
+    if (alive) {
+        give_input(self, action, (uint32_t)from << 16 | body);
+        action.kind = ACTION_DUPLICATE;
+        if (may_fail(self, DUPLICATE))
+            give_input(self, action, (uint32_t)from << 16 | body);
+        if (!may_fail(self, LOSS))
+            return;
+    }
+
+    action.kind = alive ? ACTION_LOSE : ACTION_TO_DEAD;
+    take_first(explorer, begin_move(self), &action);
+    if (alive)
+        self->next[explorer->budget] -= LOSS;
+    end_move(self, &action);
+}
+
+/* Makes the move that wakes a node if it waits for that, or starts it again if it is dead. */
+static void expand_node(struct expander *self, uint8_t node) {
+    const struct explorer *explorer = self->scope.explorer;
+    const struct local *local = &explorer->cache.local[self->state[node]];
+    struct action action = { ACTION_WAKE, node, NODE_NONE, .broken = PROPERTY_COUNT };
+    if (local->waits && (explorer->now == 0 || timed_is_due(explorer, self->state, node)))
+        give_input(self, action, INPUT_WAKE);
+    if (local->alive)
+        return;
+
+    /* If only one crash may happen, states need no counter: it was this node's. */
+    const unsigned crashes = explorer->crashes != 0 ? self->state[explorer->crashes + node] : 1;
+    action.kind = ACTION_REVIVE;
+    give_input(self, action, INPUT_INIT + 1 + crashes);
+}
+
+/* Makes the move in which a node crashes between two answers. */
+static void expand_kill(struct expander *self, uint8_t node) {
+    struct explorer *explorer = self->scope.explorer;
+    if (!may_fail(self, KILL) || !explorer->cache.local[self->state[node]].alive)
+        return;
+
+    uint16_t *next = begin_move(self);
+    next[node] = cache_killed(&explorer->cache, self->state[node]);
+    count_crash(explorer, next, node);
+    forget_crashes(explorer, next);
+    if (explorer->now != 0)
+        (void)timed_take(explorer, next, node, NULL);
+    end_move(self, &(struct action){ ACTION_KILL, node, NODE_NONE, .broken = PROPERTY_COUNT });
+}
+
+/* Makes the moves in which a leader is asked to resign. */
+static void expand_resign(struct expander *self, uint8_t node) {
+    const struct local *local = &self->scope.explorer->cache.local[self->state[node]];
+    const struct action action = { ACTION_RESIGN, node, NODE_NONE, .broken = PROPERTY_COUNT };
+    if (may_fail(self, RESIGN) && reported_leads(&local->reported))
+        give_input(self, action, INPUT_HAND_OVER);
+}
+
+/* Makes the moves in which a node is told one of the messages of --tell. */
+static void expand_tell(struct expander *self, uint8_t node, uint8_t message) {
+    const struct explorer *explorer = self->scope.explorer;
+    const struct action action = { ACTION_TELL, node, NODE_NONE, PROPERTY_COUNT,
+                                   .message = message };
+    if (explorer->tells == 0 || self->state[explorer->tells] == 0 || self->scope.calm)
+        return;
+    if (explorer->cache.local[self->state[node]].alive)
+        give_input(self, action, INPUT_TELL + (uint32_t)message);
+}
+
+/* With a clock: makes the move in which time passes. */
+static void expand_wait(struct expander *self) {
+    const struct explorer *explorer = self->scope.explorer;
+    if (explorer->now != 0 && timed_wait(explorer, begin_move(self), self->scope.any_delay))
+        end_move(self, &(struct action){ ACTION_WAIT, 0, NODE_NONE, .broken = PROPERTY_COUNT });
+}
+
+/* ---- message sets ----
+ *
+ * Most states differ only in what is on the links, and most elections are safe whatever is there.
+ * So let a link be the set of all messages that were ever sent on it, each of which may arrive at
+ * any time, and again, or never (as `msgs` in Lamport's TLA+ specification of Paxos).
+ *
+ * Say that a state covers another if it has the same local states, crashes left and judges' memory,
+ * and at least its messages.  Then it has every step that the other has, to a state that covers
+ * the other's next one; a loss needs no step.  So if nothing is violated with sets, nothing is
+ * within any bounds on links.  The converse is false: what is found here is only a suspicion.
+ *
+ * Adding a message keeps a state covering.  That is used in three ways, to make states equal:
+ *   - A node that crashes after it has sent one message of an answer has sent them all.
+ *   - What a node can send without changing is sent at once, as the only move.
+ *   - So are stale messages: those that some step in the cache sends to this node in a lower term
+ *     than it has now.  Then it no longer matters which of them were really sent. */
+
+void model_start_sets(struct explorer *self) {
+    struct cache *cache = &self->cache;
+    uint16_t *start = self->path->state;
+    self->check->sets = true;
+    self->tried_sets = true;
+    if (self->symmetry != NULL)
+        (void)model_symmetry_holds(self); /* asks for the images of all steps */
+    memset(start + self->links, 0, (size_t)(self->length - self->links) * sizeof *start);
+
+    for (const struct step *step = cache->step + 1; step <= cache->step + cache->steps; step++) {
+        const uint8_t from = cache->local[step->local].node;
+        for (int i = 0; i < step->sends && !step->wrong; i++) {
+            const struct send send = step->send[i];
+            uint16_t *link = start + model_link_at(self, from, send.to);
+            uint16_t *stale = self->stale[from * self->nodes + send.to];
+            if (step->input == INPUT_INIT + 1)
+                *link = cache_set_with(cache, *link, send.body, true);
+            /* The message is stale in every higher term.  One without a term (TERM_NONE, the
+             * highest number) never is. */
+            for (uint32_t term = EXPLORE_TERMS_MAX; term > term_number(step->term); term--)
+                stale[term] = cache_set_with(cache, stale[term], send.body, true);
+        }
+    }
+}
+
+/* With message sets: adds what a node sends on this input, if its local state stays as it is. */
+static inline void add_replies(struct expander *self, uint8_t node, uint32_t input) {
+    const uint32_t number = step_for(self, node, input);
+    const struct step *step = &self->scope.explorer->cache.step[number];
+    if (number == 0 || step->sends == 0 || step->outcome[0].local != self->state[node])
+        return;
+    for (int i = 0; i < step->sends; i++)
+        add_message(self, node, step->send[i]);
+}
+
+/* With message sets: makes the one move that adds all stale messages, and all replies that
+ * change no node, until nothing more can be added.  Returns true if the state is to have no
+ * other moves: this one was made, or an answer is unknown. */
+static bool add_missing(struct expander *self) {
+    const struct explorer *explorer = self->scope.explorer;
+    const struct value_set *sets = explorer->cache.set;
+    const uint16_t *next = begin_move(self);
+
+    for (uint32_t before = UINT32_MAX; self->added != before && !self->unknown;) {
+        before = self->added;
+        for (uint8_t to = 0; to < explorer->nodes; to++) {
+            const struct local *local = &explorer->cache.local[self->state[to]];
+            const uint32_t term = term_number(local->reported.term);
+            if (local->waits)
+                add_replies(self, to, INPUT_WAKE);
+
+            for (uint8_t from = 0; from < explorer->nodes; from++) {
+                const uint16_t *stale = explorer->stale[from * explorer->nodes + to];
+                /* A node that reports no term (TERM_NONE, the highest number) has no stale
+                 * messages. */
+                uint16_t set = term > EXPLORE_TERMS_MAX ? 0 : stale[term];
+                for (; set != 0; set = sets[set].rest)
+                    add_message(self, from, (struct send){ .to = to, .body = sets[set].highest });
+
+                set = local->alive ? next[model_link_at(explorer, from, to)] : 0;
+                for (; set != 0; set = sets[set].rest)
+                    add_replies(self, to, (uint32_t)from << 16 | sets[set].highest);
+            }
+        }
+    }
+
+    if (self->added == 0 || self->unknown)
+        return self->unknown;
+
+    end_move(self, &(struct action){ .broken = PROPERTY_COUNT });
+    return true;
+}
+
+/* ---- all moves ---- */
+
+/* Makes every move from self->state.  Plain crashes come first, because of two shortest paths
+ * the one that is found first is shown. */
+static void expand_all(struct expander *self) {
+    const struct explorer *explorer = self->scope.explorer;
+    if (self->scope.sets && add_missing(self))
+        return;
+
+    for (uint8_t node = 0; node < explorer->nodes && may_fail(self, KILL); node++)
+        expand_kill(self, node);
+
+    for (uint8_t from = 0; from < explorer->nodes; from++) {
+        for (uint8_t to = 0; to < explorer->nodes; to++)
+            expand_link(self, from, to);
+    }
+
+    for (uint8_t node = 0; node < explorer->nodes; node++)
+        expand_node(self, node);
+    for (uint8_t node = 0; node < explorer->nodes && may_fail(self, RESIGN); node++)
+        expand_resign(self, node);
+    for (uint8_t message = 0; message < explorer->check->config.message_count; message++) {
+        for (uint8_t node = 0; node < explorer->nodes; node++)
+            expand_tell(self, node, message);
+    }
+
+    expand_wait(self);
+}
+
+bool model_move(const struct scope *scope, struct transition *at, struct action wanted) {
+    /* Only the moves that share their input with the wanted one are made, so that no other answer
+     * is asked for. */
+    uint16_t before[STATE_LENGTH_MAX], next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
+    memcpy(before, at->state, (size_t)scope->explorer->length * sizeof *before);
+    struct successors none = { .states = (uint8_t *)chosen };
+    struct expander self = { *scope, before, next, &none, .alone = true, .found = at };
+    self.only = &wanted;
+    self.broken = ANY_MOVE;
+
+    if (wanted.from != NODE_NONE)
+        expand_link(&self, wanted.from, wanted.node);
+    else if (wanted.kind == ACTION_KILL)
+        expand_kill(&self, wanted.node);
+    else if (wanted.kind == ACTION_RESIGN)
+        expand_resign(&self, wanted.node);
+    else if (wanted.kind == ACTION_TELL)
+        expand_tell(&self, wanted.node, wanted.message);
+    else if (wanted.kind == ACTION_WAIT)
+        expand_wait(&self);
+    else
+        expand_node(&self, wanted.node);
+    return self.found == NULL;
+}
+
+bool model_find(const struct scope *scope, struct transition *at, uint8_t broken,
+                uint64_t fingerprint) {
+    uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
+    struct successors none = { .states = (uint8_t *)chosen };
+    struct expander self = { *scope, at->state, next, &none, .alone = true, .found = at + 1 };
+    self.broken = broken;
+    self.fingerprint = fingerprint;
+    expand_all(&self);
+    /* Callers ask only for moves that the search has made, so there must be one. */
+    ENSURE(self.found == NULL || scope->rng != NULL || scope->explorer->cache.err != ERR_NONE);
+    return self.rank > 0;
+}
+
+bool model_advance(struct explorer *explorer, struct transition *at, uint8_t from, uint8_t node,
+                   bool *lost) {
+    const struct scope calm = { .explorer = explorer, .calm = true, .terms = UINT32_MAX };
+    uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
+    struct successors none = { .states = (uint8_t *)chosen };
+    struct expander self = { calm, at->state, next, &none, .alone = true, .found = at };
+    self.broken = ANY_MOVE;
+    if (from == NODE_NONE)
+        expand_node(&self, node);
+    else
+        expand_link(&self, from, node);
+
+    *lost |= none.overflows > 0;
+    return self.found == NULL;
+}
+
+/* Appends a part of so many numbers to the layout of a state if it is needed, and returns its
+ * offset; else 0. */
+static int add_part(struct explorer *self, bool needed, int count) {
+    if (!needed)
+        return 0;
+    self->length += count;
+    return self->length - count;
+}
+
+/* Sets the offsets of the parts of a state.  All that belongs to single nodes comes before
+ * `budget`. */
+static void lay_out(struct explorer *self) {
+    const struct explore_config *config = &self->check->config;
+    const bool timed = self->check->method.timed;
+    self->nodes = config->elect.nodes;
+    self->channel = config->channel;
+    self->names = self->cache.named_terms ? self->nodes + 1 : 1;
+
+    self->length = self->nodes;
+    self->crashes = add_part(self, config->bound[BOUND_KILLS] > 1, self->nodes);
+    self->wakes = add_part(self, timed, self->nodes);
+    self->leases = add_part(self, timed, self->nodes);
+    self->slow = add_part(self, timed, self->nodes);
+    self->budget = add_part(self, true, 1);
+    self->full = add_part(self, true, 1);
+    self->tells = add_part(self, config->message_count > 0, 1);
+    self->late = add_part(self, timed, 1);
+    self->now = add_part(self, timed, 1);
+    /* The terms from 0 to the highest, and one entry for no term. */
+    self->terms = add_part(self, true, (config->highest_term + 1) * self->names + 1);
+    self->links = add_part(self, true, self->nodes * self->nodes * self->channel);
+}
+
+bool model_start(struct explorer *self, struct transition *out) {
+    const struct explore_config *config = &self->check->config;
+    struct cache *cache = &self->cache;
+    lay_out(self);
+
+    struct action *action = &out->action;
+    *out = (struct transition){ .action = { .kind = ACTION_REVIVE, .broken = PROPERTY_COUNT } };
+    out->state[self->budget] = whole_budget(self);
+    if (self->tells != 0)
+        out->state[self->tells] = config->tells;
+    if (self->late != 0)
+        out->state[self->late] = config->bound[BOUND_LATE];
+
+    for (; action->node < self->nodes; action->node++) {
+        action->step = cache_first_step(cache, action->node);
+        if (action->step == 0)
+            return false;
+
+        const struct step *step = &cache->step[action->step];
+        if (step->wrong)
+            action->broken = PROPERTY_N1;
+        /* If terms turn out to have names, the caller starts again with a layout that has them. */
+        if (step->wrong || (cache->named_terms && self->names == 1))
+            return false;
+
+        if (is_beyond(self, step->term, config->highest_term)) {
+            return cache_fail(cache, ERR_USAGE,
+                              text_temp("%s begins in term %u: raise --set terms",
+                                        node_name(action->node), term_number(step->term)));
+        }
+
+        out->state[action->node] = step->outcome[0].local;
+        (void)send_all(self, out->state, action);
+        const bool overlaps = self->now != 0 && timed_take(self, out->state, action->node, step);
+        if (note_leader(self, out->state, action))
+            action->broken = PROPERTY_S1;
+        else if (overlaps && is_judged(self, PROPERTY_S2))
+            action->broken = PROPERTY_S2;
+        if (action->broken != PROPERTY_COUNT)
+            return false;
+    }
+
+    if (follows_no_leader(self, NULL, out->state, action, TERM_NONE))
+        action->broken = PROPERTY_S6;
+    return action->broken == PROPERTY_COUNT;
+}
+
+/* ==== Symmetry: one state stands for all that differ only in the names of the nodes.
+ *
+ * That is sound if the nodes are interchangeable, which shows in their answers.  Each new step is
+ * asked again with the names permuted in the input and in the memory, and the answer must be the
+ * same with the names permuted.  Raft's nodes are interchangeable.  Where the best name wins, or a
+ * ring has an order, they are not. */
+
+enum table { LOCALS, VALUES, SETS, TABLES };
+
+struct symmetry {
+    int count; /* of permutations; the first is the identity */
+    struct permutation {
+        uint8_t to[NODES_MAX], from[NODES_MAX];          /* a node's new place, and the inverse */
+        uint8_t set[1 << EXPLORE_NODES_MAX];             /* what a set of nodes becomes */
+        int link[EXPLORE_NODES_MAX * EXPLORE_NODES_MAX]; /* a link's new offset */
+    } permutation[PERMUTATIONS_MAX];
+    uint32_t checked; /* steps */
+    bool broken;
+    /* Computed on demand; 0: not yet. */
+    uint16_t orbit[TABLES][NUMBERS_MAX + 1]; /* [table][number]: the lowest of its images */
+    uint16_t image[];                        /* [number][table][permutation] */
+};
+
+void model_symmetry_open(struct explorer *self) {
+    const int nodes = self->nodes;
+    REQUIRE(nodes >= NODES_MIN && nodes <= EXPLORE_NODES_MAX);
+
+    size_t count = 1, tuples = 1;
+    for (int i = 1; i <= nodes; i++) {
+        count *= (size_t)i;
+        tuples *= (size_t)nodes;
+    }
+
+    /* `image` needs as much space as `orbit` for each permutation. */
+    struct symmetry *symmetry =
+        cache_allocated(&self->cache, calloc(1, sizeof *symmetry + count * sizeof symmetry->orbit));
+    self->symmetry = symmetry;
+
+    /* of all tuples of nodes, in lexicographic order, keep those without a repetition */
+    for (size_t tuple = 0; symmetry != NULL && tuple < tuples; tuple++) {
+        struct permutation p = { .to = { 0 } };
+        size_t digits = tuple;
+
+        /* Read `tuple` as a number in base `nodes`: each digit is a node's new place. */
+        for (int node = nodes - 1; node >= 0; node--, digits /= (size_t)nodes) {
+            p.to[node] = (uint8_t)(digits % (size_t)nodes);
+            p.from[p.to[node]] = (uint8_t)node;
+            for (int set = 0; set <= SET; set++)
+                p.set[set] |= (set >> node & 1) << p.to[node];
+        }
+
+        /* Link i goes from node i / nodes to node i % nodes. */
+        for (int i = 0; i < nodes * nodes; i++)
+            p.link[i] = model_link_at(self, p.to[i / nodes], p.to[i % nodes]);
+        /* A tuple has no repetition if it maps the set of all nodes to itself. */
+        if (p.set[SET] == set_all((uint8_t)nodes).bits)
+            symmetry->permutation[symmetry->count++] = p;
+    }
+}
+
+static uint16_t compute_image(struct explorer *self, enum table table, int p, uint16_t number);
+
+/* Returns the image of a local state, a JSON value or a set: what it becomes when the nodes are
+ * renamed by permutation p.  `table` says which of the three `number` is.  Images are cached. */
+static inline uint16_t image_of(struct explorer *self, enum table table, int p, uint16_t number) {
+    struct symmetry *symmetry = self->symmetry;
+    if (number == 0)
+        return 0;
+
+    uint16_t *image = &symmetry->image[(TABLES * number + (int)table) * symmetry->count + p];
+    if (*image == 0)
+        *image = compute_image(self, table, p, number);
+    return *image;
+}
+
+/* Computes what image_of() returns, and enters it in the cache of answers if it is new there. */
+static uint16_t compute_image(struct explorer *self, enum table table, int p, uint16_t number) {
+    const uint8_t *to = self->symmetry->permutation[p].to;
+    if (table == VALUES)
+        return cache_value(&self->cache, self->cache.value[number], to);
+    if (table == SETS) {
+        const struct value_set set = self->cache.set[number];
+        const uint16_t rest = image_of(self, SETS, p, set.rest);
+        return cache_set_with(&self->cache, rest, image_of(self, VALUES, p, set.highest), true);
+    }
+
+    struct local local;
+    memcpy(&local, &self->cache.local[number], sizeof local);
+    local.node = to[local.node];
+    if (local.reported.leader != NODE_NONE)
+        local.reported.leader = to[local.reported.leader];
+    const uint8_t *set = self->symmetry->permutation[p].set;
+    local.reported.view.voters.bits = set[local.reported.view.voters.bits];
+    local.reported.view.next.bits = set[local.reported.view.next.bits];
+
+    local.memory = image_of(self, VALUES, p, local.memory);
+    local.stored = image_of(self, VALUES, p, local.stored);
+    return cache_local(&self->cache, &local);
+}
+
+/* Returns the lowest of all images of a local state, value or set.  That number is the same for
+ * all that differ only in the names of the nodes. */
+static inline uint32_t orbit_of(struct explorer *self, enum table table, uint16_t number) {
+    uint16_t *orbit = &self->symmetry->orbit[table][number];
+    if (*orbit != 0)
+        return *orbit;
+
+    uint16_t lowest = number;
+    for (int p = 0; p < self->symmetry->count; p++) {
+        const uint16_t image = image_of(self, table, p, number);
+        if (image < lowest)
+            lowest = image;
+    }
+
+    *orbit = lowest;
+    return lowest;
+}
+
+/* Is outcome k of `other` what outcome i of `step` becomes under permutation p?  It must lead to
+ * the renamed local state, and send the renamed messages, in the same order on each link. */
+static bool is_image(struct explorer *self, int p, const struct step *step, uint32_t i,
+                     const struct step *other, uint32_t k) {
+    const struct outcome_of_step *outcome = &step->outcome[i];
+    uint64_t unmatched = other->outcome[k].done;
+    if (outcome->sends != other->outcome[k].sends)
+        return false;
+    if (image_of(self, LOCALS, p, outcome->local) != other->outcome[k].local)
+        return false;
+
+    for (const struct send *send = step->send; send < step->send + step->sends; send++) {
+        if ((outcome->done >> send->bit & 1) == 0)
+            continue;
+
+        const uint8_t to = self->symmetry->permutation[p].to[send->to];
+        /* Its twin is the first message of outcome k to the renamed receiver that is not matched
+         * yet. */
+        const struct send *twin = other->send, *end = twin + other->sends;
+        while (twin < end && (twin->to != to || (unmatched >> twin->bit & 1) == 0))
+            twin++;
+        if (twin == end || twin->body != image_of(self, VALUES, p, send->body))
+            return false;
+
+        unmatched &= ~(UINT64_C(1) << twin->bit);
+    }
+
+    return true;
+}
+
+/* Asks for step `number` again with the nodes renamed by permutation p, in its local state and
+ * in its input.  Returns whether the answer is the old one, renamed in the same way. */
+static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
+    struct cache *cache = &self->cache;
+    const uint16_t local = image_of(self, LOCALS, p, cache->step[number].local);
+    uint32_t input = cache->step[number].input;
+    /* Only a message has names in it. */
+    if (input < INPUT_WAKE) {
+        const uint32_t from = self->symmetry->permutation[p].to[input >> 16];
+        input = from << 16 | image_of(self, VALUES, p, (uint16_t)input);
+    }
+
+    /* The renamed input may never occur in a run: a wrong answer to it disproves symmetry, but is
+     * not blamed on the program. */
+    const struct node_question question = { local, cache->step[number].now_ms, input };
+    const uint32_t image =
+        cache->err == ERR_NONE ? cache_step(cache, question, QUESTION_SPECULATIVE) : 0;
+    if (image == 0)
+        return false;
+
+    const struct step *step = &cache->step[number], *other = &cache->step[image];
+    if (other->wrong || other->outcomes != step->outcomes)
+        return false;
+    if (other->term_falls != step->term_falls)
+        return false;
+    if (other->leads != step->leads || other->claims != step->claims)
+        return false;
+    if (self->now != 0 && (other->wake_ms != step->wake_ms || other->lease_ms != step->lease_ms))
+        return false;
+
+    /* The outcomes are in the order of the answer's lines, which renaming may change. */
+    for (uint32_t i = 0; i < step->outcomes; i++) {
+        uint32_t k = 0;
+        while (k < other->outcomes && !is_image(self, p, step, i, other, k))
+            k++;
+        if (k == other->outcomes)
+            return false;
+    }
+
+    return true;
+}
+
+bool model_symmetry_holds(struct explorer *self) {
+    struct symmetry *symmetry = self->symmetry;
+    while (symmetry->checked < self->cache.steps && !symmetry->broken) {
+        if (self->cache.step[++symmetry->checked].wrong)
+            continue;
+        /* Permutation 0 is the identity. */
+        for (int p = 1; p < symmetry->count && !symmetry->broken; p++)
+            symmetry->broken = !is_symmetric_step(self, p, symmetry->checked);
+    }
+
+    return !symmetry->broken;
+}
+
+void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, uint16_t *out) {
+    const struct permutation *permutation = &self->symmetry->permutation[p];
+    const uint8_t *set = permutation->set;
+    const int nodes = self->nodes, channel = self->channel, links = self->links;
+    for (int i = 0; i < nodes; i++)
+        out[permutation->to[i]] = image_of(self, LOCALS, p, state[i]);
+
+    /* Further parts with a number for each node; those of `slow` are sets of nodes. */
+    for (int part = nodes; part < self->budget; part += nodes) {
+        for (int i = 0; i < nodes; i++)
+            out[part + permutation->to[i]] =
+                part == self->slow ? set[state[part + i]] : state[part + i];
+    }
+
+    for (int i = self->budget; i < self->terms; i++)
+        out[i] = state[i];
+    /* Rename the three sets of nodes in each term's entry. */
+    for (int i = self->terms; i < links; i++) {
+        const unsigned sets = state[i];
+        out[i] = set[sets & SET];
+        if (sets <= SET)
+            continue; /* the usual case */
+        out[i] |= set[sets >> MAY_HAVE_LED & SET] << MAY_HAVE_LED;
+        out[i] |= set[sets >> FOLLOWED] << FOLLOWED;
+    }
+
+    const uint16_t *link = state + links;
+    const enum table table = self->check->sets ? SETS : VALUES;
+    for (int i = 0; i < nodes * nodes; i++, link += channel) {
+        uint16_t *image = out + permutation->link[i];
+        for (int k = 0; k < channel; k++)
+            image[k] = image_of(self, table, p, link[k]);
+    }
+}
+
+int model_symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t *out) {
+    /* It sorts the nodes by a hash that does not depend on names.  Where hashes are equal, several
+     * permutations do that, and the one that gives the lowest state wins. */
+    const int nodes = self->nodes, channel = self->channel;
+    const uint16_t *link = state + self->links;
+    const enum table table = self->check->sets ? SETS : VALUES;
+    uint32_t hash[EXPLORE_NODES_MAX];
+    /* The factors are arbitrary odd numbers that mix the bits; 16 is more than a link holds. */
+    for (int i = 0; i < nodes; i++)
+        hash[i] = orbit_of(self, LOCALS, state[i]) * 0x9e3779b1u;
+
+    for (int from = 0; from < nodes; from++) {
+        for (int to = 0; to < nodes; to++, link += channel) {
+            for (int i = 0; i < channel && link[i] != 0; i++) {
+                const uint32_t message = orbit_of(self, table, link[i]) * 16u + (uint32_t)i;
+                hash[from] += message * 0x85ebca6bu;
+                hash[to] += message * 0xc2b2ae35u;
+            }
+        }
+    }
+
+    uint16_t other[STATE_LENGTH_MAX];
+    int chosen = -1;
+    for (int p = 0; p < self->symmetry->count; p++) {
+        const uint8_t *from = self->symmetry->permutation[p].from;
+        int sorted = 1, at = 0;
+        while (sorted < nodes && hash[from[sorted - 1]] <= hash[from[sorted]])
+            sorted++;
+        if (sorted < nodes)
+            continue;
+
+        model_symmetry_apply(self, p, state, chosen < 0 ? out : other);
+        if (chosen >= 0) {
+            /* NOLINTBEGIN(clang-analyzer-core.UndefinedBinaryOperatorResult): all is filled in */
+            while (at < self->length && other[at] == out[at])
+                at++;
+            if (at == self->length || other[at] > out[at])
+                continue;
+            /* NOLINTEND(clang-analyzer-core.UndefinedBinaryOperatorResult) */
+            memcpy(out, other, (size_t)self->length * sizeof *other);
+        }
+
+        chosen = p;
+    }
+
+    return chosen;
+}
+
+/* ==== The model for the search. */
+
+/* Gives the search its only start state, as a move that changes nothing. */
+static void start(void *context, uint32_t index, struct successors *out) {
+    const struct scope *scope = context;
+    uint16_t next[STATE_LENGTH_MAX];
+    struct expander self = { .scope = *scope, .state = scope->start, .out = out, .next = next };
+    (void)index;
+    (void)begin_move(&self);
+    end_move(&self, &(struct action){ .broken = PROPERTY_COUNT });
+}
+
+/* Gives the search the successors of a state.  Programs can be asked only while this thread is
+ * `alone`; if it is not and an answer is missing, EXPAND_ALONE asks the search to call again
+ * when it is. */
+static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool alone,
+                             struct successors *out) {
+    const struct scope *scope = context;
+    uint16_t next[STATE_LENGTH_MAX];
+    struct expander self = { *scope, (const uint16_t *)state, next, out, .alone = alone };
+    (void)bytes;
+    expand_all(&self);
+    if (!alone)
+        return self.unknown ? EXPAND_ALONE : EXPANDED;
+    /* While alone, `unknown` means that message sets grew too much or met a wrong answer, or
+     * that the cache has an error already.  program_check_run() then tries again without sets. */
+    if (self.unknown)
+        cache_fail(&scope->explorer->cache, ERR_BUDGET, "message sets have failed");
+
+    /* The search counts `bytes` towards its limit on memory: the cache, and the leaderless
+     * states that are kept for judging L1. */
+    scope->explorer->bytes = scope->explorer->cache.bytes + scope->explorer->quiet.end;
+    if (scope->symmetric && !model_symmetry_holds(scope->explorer))
+        return EXPAND_ABORT;
+
+    return scope->explorer->cache.err == ERR_NONE ? EXPANDED : EXPAND_ABORT;
+}
+
+/* Computes ahead all that threads would compute on demand, so that they only read.  Returns
+ * false after an error. */
+static bool prepare(void *context) {
+    const struct scope *scope = context;
+    struct explorer *self = scope->explorer;
+    struct cache *cache = &self->cache;
+
+    for (uint32_t i = 1; i <= cache->locals; i++) {
+        (void)cache_killed(cache, (uint16_t)i);
+        if (scope->symmetric)
+            (void)orbit_of(self, LOCALS, (uint16_t)i);
+    }
+
+    for (uint32_t i = 1; scope->symmetric && i <= cache->values; i++)
+        (void)orbit_of(self, VALUES, (uint16_t)i);
+    for (uint32_t i = 1; scope->symmetric && i <= cache->sets; i++)
+        (void)orbit_of(self, SETS, (uint16_t)i);
+    self->bytes = cache->bytes + self->quiet.end;
+    return cache->err == ERR_NONE;
+}
+
+struct model model_for_search(struct scope *scope) {
+    /* A state has at most one input for each link and node, and those of --tell.  successors_max
+     * allows for each all outcomes twice (delivered, duplicated) and one move more (a loss or a
+     * crash). */
+    const struct explorer *self = scope->explorer;
+    const size_t nodes = (size_t)self->nodes;
+    const size_t inputs = nodes * (nodes + 1 + self->check->config.message_count);
+    return (struct model){ .context = scope,
+                           .starts = 1,
+                           .successors_max = inputs * (2 * OUTCOMES_MAX + 1),
+                           .bytes_max = (size_t)self->length * sizeof *scope->start,
+                           .parallel_min = PARALLEL_MIN,
+                           .finish_level = !scope->calm && !scope->sets, /* else any will do */
+                           .bytes = &self->bytes,
+                           .start = start,
+                           .expand = expand,
+                           .prepare = prepare };
+}

@@ -1,0 +1,96 @@
+/* The clock in the states of programs that look at `now_ms` or report leases.
+ *
+ * All nodes read the same clock, which starts at 0.  Answers take no time.  A timer runs out
+ * exactly when it is due, and whatever can happen at one instant happens in every order.  Time
+ * passes in a move of its own, up to the next timer.  So each path is a run that can really happen,
+ * also to a program whose safety rests on the lengths of its timers.
+ *
+ * A message that is still on its link when time passes is late, and its link is "slow" until time
+ * passes with that link empty.  A slow link may keep its messages for any time.  Each link that
+ * becomes slow spends one of the bound `late`.
+ *
+ * For each node a state has when its timer is due (`wakes`; 0: it has none), when its lease ends
+ * (`leases`; 0: it has none, or one without an end, as in the judge of a trace), and the set of
+ * the nodes to which its links are `slow`.  All times after the end of the search are BEYOND_MS. */
+#include "harness/program_model/timed_state.h"
+
+#include "harness/program_model/cache.h"
+#include "harness/program_model/model.h"
+#include "harness/model_checker/config.h"
+#include "runtime/program/node_protocol.h"
+
+enum { BEYOND_MS = UINT16_MAX };
+
+/* Returns the time that is so long after that of a state. */
+static uint16_t time_after(const struct explorer *self, const uint16_t *state, int32_t ms) {
+    const int32_t at_ms = state[self->now] + ms;
+    return at_ms > self->check->config.until_ms ? BEYOND_MS : (uint16_t)at_ms;
+}
+
+bool timed_is_due(const struct explorer *self, const uint16_t *state, uint8_t node) {
+    return state[self->wakes + node] != 0 && state[self->wakes + node] == state[self->now];
+}
+
+bool timed_take(const struct explorer *self, uint16_t *state, uint8_t node,
+                const struct step *step) {
+    const struct local *local = &self->cache.local[state[node]];
+    uint16_t *wake_ms = &state[self->wakes + node], *lease_ms = &state[self->leases + node];
+    if (!local->waits)
+        *wake_ms = 0;
+    else if (step->wake_ms != DURATION_KEPT)
+        *wake_ms = time_after(self, state, step->wake_ms);
+
+    if (!reported_leads(&local->reported) || step->lease_ms == 0)
+        *lease_ms = 0;
+    else if (step->lease_ms != DURATION_KEPT)
+        *lease_ms = time_after(self, state, step->lease_ms);
+
+    for (int other = 0; other < self->nodes && *lease_ms != 0; other++) {
+        if (other != node && state[self->leases + other] != 0)
+            return true;
+    }
+
+    return false;
+}
+
+/* Makes just those links slow that have messages.  Returns how many of them were not before. */
+static int mark_slow_links(const struct explorer *self, uint16_t *state) {
+    int more = 0;
+    for (int from = 0; from < self->nodes; from++) {
+        uint16_t slow = 0;
+        for (int to = 0; to < self->nodes; to++) {
+            if (state[model_link_at(self, from, to)] != 0)
+                slow |= (uint16_t)(1u << to);
+        }
+
+        more += __builtin_popcount(slow & ~(unsigned)state[self->slow + from]);
+        state[self->slow + from] = slow;
+    }
+
+    return more;
+}
+
+bool timed_wait(const struct explorer *self, uint16_t *state, bool any_delay) {
+    uint16_t next_ms = BEYOND_MS;
+    for (int node = 0; node < self->nodes; node++) {
+        const uint16_t wake_ms = state[self->wakes + node];
+        if (wake_ms != 0 && wake_ms < next_ms)
+            next_ms = wake_ms;
+    }
+
+    if (next_ms == state[self->now] || next_ms == BEYOND_MS)
+        return false;
+
+    const int late = any_delay ? 0 : mark_slow_links(self, state);
+    if (late > state[self->late])
+        return false;
+
+    state[self->late] -= (uint16_t)late;
+    state[self->now] = next_ms;
+    for (int node = 0; node < self->nodes; node++) {
+        if (state[self->leases + node] <= next_ms)
+            state[self->leases + node] = 0;
+    }
+
+    return true;
+}

@@ -1,0 +1,201 @@
+/* Of two faults on one link the older one decides whether its messages wait or are lost, as it is
+ * with `cut` and `hold` themselves. */
+#include "harness/random_faults/active_faults.h"
+
+#include <string.h>
+
+#include "harness/random_faults/schedule.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/network/network.h"
+#include "core/scenario/statement.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
+
+/* Appends a command. */
+static void command_batch_add(struct command_batch *self, const struct command *command) {
+    if (self->count < (int)COUNT_OF(self->command))
+        self->command[self->count] = *command;
+    self->count++;
+}
+
+/* Appends the commands of statements, one on each line.  It leaves out one that does not parse,
+ * as when a word for nodes stands for nobody in a small cluster. */
+static void command_batch_add_statements(struct command_batch *self, const char *statements,
+                                         const struct who_context *context) {
+    for (const char *at = statements, *end = at + strlen(at); at < end;) {
+        struct statement statement;
+        struct statement_error error;
+        struct command commands[STATEMENT_COMMANDS_MAX];
+        size_t length;
+        const char *line = text_next_line(&at, end, &length);
+
+        if (!statement_parse(line, length, context->elect->nodes, &statement, &error))
+            continue;
+
+        const int count = statement_commands(&statement, context, commands);
+        for (int i = 0; i < count; i++)
+            command_batch_add(self, &commands[i]);
+    }
+}
+
+/* ---- beginning ---- */
+
+/* Notes what a command of this fault does. */
+static void take_command(struct overlap *self, struct fault_in_force *fault,
+                         const struct command *command) {
+    (void)cuts_command(&self->cuts, command);
+    (void)cuts_command(&fault->cuts, command);
+
+    if (command->kind == COMMAND_PARTITION)
+        fault->aside = command->group[0];
+    if (command->kind == COMMAND_PAUSE)
+        fault->paused = set_or(fault->paused, command->who);
+    else if (command_is_midway(command))
+        fault->dying = set_or(fault->dying, command->who);
+    else if (command_kills(command->kind))
+        fault->killed = set_or(fault->killed, command->who);
+}
+
+struct fault_in_force *overlap_begin(struct overlap *self, const struct aimed_fault *fault,
+                                     struct node_set target, const char *statements,
+                                     const struct who_context *context, struct command_batch *out) {
+    const int first = out->count;
+    command_batch_add_statements(out, statements, context);
+    if (fault->form->repair[0] == '\0' || out->count == first)
+        return NULL;
+
+    REQUIRE(self->count < SCHEDULE_CAPACITY);
+    struct fault_in_force *added = &self->fault[self->count++];
+    *added = (struct fault_in_force){ .fault = *fault, .end_us = TIME_NEVER };
+    cuts_init(&added->cuts, context->elect->nodes);
+    for (int i = first; i < out->count && i < (int)COUNT_OF(out->command); i++)
+        take_command(self, added, &out->command[i]);
+
+    added->aside = set_or(added->aside, set_or(added->killed, added->paused));
+    if (cuts_any(&added->cuts) && !form_has(fault->form, TRAIT_UNAIMED))
+        added->aside = set_or(added->aside, target);
+
+    self->killed = set_or(self->killed, added->killed);
+    self->dying = set_or(self->dying, added->dying);
+    self->paused = set_or(self->paused, added->paused);
+    return added;
+}
+
+/* ---- repairing ---- */
+
+/* Returns the command that has brought a link into its state, or HEAL if it works. */
+static enum command_kind link_state(const struct cuts *cuts, uint8_t from, uint8_t to) {
+    if (cuts_reach(cuts, from, to))
+        return COMMAND_HEAL;
+    return cuts_hold(cuts, from, to) ? COMMAND_HOLD : COMMAND_CUT;
+}
+
+static enum command_kind wanted_state(const struct overlap *self, uint8_t from, uint8_t to) {
+    for (int i = 0; i < self->count; i++) {
+        if (!cuts_reach(&self->fault[i].cuts, from, to))
+            return link_state(&self->fault[i].cuts, from, to);
+    }
+
+    return COMMAND_HEAL;
+}
+
+/* Returns the next command that a link needs, or COMMAND_COUNT.  One that is to fail in the other
+ * way is healed first. */
+static enum command_kind next_change(const struct overlap *self, uint8_t from, uint8_t to) {
+    const enum command_kind now = link_state(&self->cuts, from, to);
+    const enum command_kind wanted = wanted_state(self, from, to);
+    if (now == wanted)
+        return COMMAND_COUNT;
+    return now == COMMAND_HEAL ? wanted : COMMAND_HEAL;
+}
+
+static void change_links(struct overlap *self, struct command command, struct command_batch *out) {
+    (void)cuts_command(&self->cuts, &command);
+    command_batch_add(out, &command);
+}
+
+static void repair_links(struct overlap *self, struct command_batch *out) {
+    bool any_stays = false;
+    for (int i = 0; i < self->count; i++)
+        any_stays |= cuts_any(&self->fault[i].cuts);
+    if (!any_stays && cuts_any(&self->cuts))
+        change_links(self, command_for(COMMAND_HEAL, SET_EMPTY), out);
+
+    for (uint8_t from = 0; from < self->cuts.nodes; from++) {
+        for (uint8_t to = 0; to < self->cuts.nodes; to++) {
+            enum command_kind kind;
+            while ((kind = next_change(self, from, to)) != COMMAND_COUNT) {
+                const bool one_way = next_change(self, to, from) != kind;
+                change_links(
+                    self,
+                    (struct command){ .kind = kind, .from = from, .to = to, .one_way = one_way },
+                    out);
+            }
+        }
+    }
+}
+
+static void add_unless_empty(struct command_batch *out, enum command_kind kind,
+                             struct node_set who) {
+    const struct command command = command_for(kind, who);
+    if (!set_is_empty(who))
+        command_batch_add(out, &command);
+}
+
+static void repair_nodes(struct overlap *self, struct command_batch *out) {
+    struct node_set killed = SET_EMPTY, dying = SET_EMPTY, paused = SET_EMPTY;
+    for (int i = 0; i < self->count; i++) {
+        killed = set_or(killed, self->fault[i].killed);
+        dying = set_or(dying, self->fault[i].dying);
+        paused = set_or(paused, self->fault[i].paused);
+    }
+
+    /* `revive` also calls off a death that is still to come. */
+    const struct node_set revived =
+        set_minus(set_or(self->killed, set_minus(self->dying, dying)), killed);
+    add_unless_empty(out, COMMAND_RESUME, set_minus(self->paused, paused));
+    add_unless_empty(out, COMMAND_REVIVE, revived);
+
+    self->paused = paused;
+    self->killed = set_minus(self->killed, revived);
+    self->dying = set_minus(self->dying, revived);
+}
+
+/* Adds the repairs that are about neither links nor lives, unless another fault has the same. */
+static void repair_rest(const struct overlap *self, const struct fault_form *form,
+                        const struct who_context *context, struct command_batch *out) {
+    for (int i = 0; i < self->count; i++) {
+        if (text_equal(self->fault[i].fault.form->repair, form->repair))
+            return;
+    }
+
+    struct command_batch repairs;
+    repairs.count = 0;
+    command_batch_add_statements(&repairs, form->repair, context);
+
+    for (int i = 0; i < repairs.count; i++) {
+        const enum command_kind kind = repairs.command[i].kind;
+        if (kind != COMMAND_HEAL && kind != COMMAND_RESUME && kind != COMMAND_REVIVE)
+            command_batch_add(out, &repairs.command[i]);
+    }
+}
+
+void overlap_repair(struct overlap *self, int64_t now_us, const struct who_context *context,
+                    struct command_batch *out) {
+    for (int i = self->count - 1; i >= 0; i--) {
+        struct fault_in_force *fault = &self->fault[i];
+        const struct fault_form *form = fault->fault.form;
+        if (fault->end_us > now_us)
+            continue;
+
+        memmove(fault, fault + 1, (size_t)(--self->count - i) * sizeof *fault);
+        repair_rest(self, form, context, out);
+    }
+
+    repair_links(self, out);
+    repair_nodes(self, out);
+}

@@ -1,0 +1,257 @@
+/* Plans of random faults.  Seeds are quoted in reports and tests, so the order in which numbers are
+ * drawn here must not change. */
+#include "harness/random_faults/fault_plan.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
+#include "core/network/network.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "core/trace/survives.h"
+#include "runtime/session/subject_builtin.h"
+#include "runtime/session/subject_program.h"
+
+enum { LASTING_EVERY = 3 }; /* of so many runs of the built-in election, one leaves faults */
+
+enum {
+    FIRST_SEED_NODES = 3,
+    /* A program without `memory` may need new processes for each run, so that had better be long.
+     * The built-in election gets as many. */
+    SCHEDULES_WITHOUT_MEMORY = 3,
+};
+
+/* With an amount of 0, DELAY, LOSS and the like switch their fault off. */
+static void add_cure(struct fault_plan *self, enum command_kind kind) {
+    REQUIRE(self->count < FAULTS_MAX);
+
+    self->fault[self->count++] = (struct fault){
+        .at_us = self->calm_us,
+        .cure = true,
+        .command = command_for(kind, set_all(self->config.nodes)),
+    };
+}
+
+void plan_add_cures(struct fault_plan *self) {
+    static const enum command_kind cures[PLAN_CURES_MAX] = {
+        COMMAND_DELAY, COMMAND_LOSS,  COMMAND_DUPLICATE, COMMAND_REORDER, COMMAND_HEAL,
+        COMMAND_DRIFT, COMMAND_CLOCK, COMMAND_DISK,      COMMAND_RESUME,  COMMAND_REVIVE,
+    };
+    const bool steps_clocks = (self->aimed->profile.survives.claimed & SURVIVES(CLOCK_STEP)) != 0;
+
+    for (size_t i = 0; i < COUNT_OF(cures); i++) {
+        if (self->leaves_faults && (cures[i] == COMMAND_HEAL || cures[i] == COMMAND_REVIVE))
+            continue;
+        if (cures[i] != COMMAND_CLOCK || steps_clocks)
+            add_cure(self, cures[i]);
+    }
+}
+
+/* Returns a number of nodes.  Programs mostly get the fewest that show a kind of mistake, since a
+ * run costs more with each: three, and five or four for mistakes in counting a quorum. */
+static uint8_t draw_size(struct rng *rng, const struct plan_options *options) {
+    static const uint8_t weights[NODES_MAX + 1] = { 0, 0, 4, 24, 6, 9, 1, 1, 1, 1, 1 };
+    if (options->programs == NULL)
+        return (uint8_t)(options->nodes_min +
+                         rng_below(rng, options->nodes_max - options->nodes_min + 1u));
+
+    uint32_t total = 0;
+    for (int nodes = options->nodes_min; nodes <= options->nodes_max; nodes++)
+        total += weights[nodes];
+
+    uint8_t nodes = options->nodes_min;
+    for (uint32_t left = rng_below(rng, total); left >= weights[nodes]; nodes++)
+        left -= weights[nodes];
+    return nodes;
+}
+
+/* Starting a process can take long, so the runs of programs begin small.  Returns `value`, but at
+ * most `first` for seed 1, and one more for each further seed.  Only the seed decides, and not its
+ * place in the search, so that it repeats its run when given alone. */
+static uint8_t ramp_up(const struct fault_plan *self, uint8_t first, uint8_t value) {
+    const uint64_t steps = self->seed > 0 ? self->seed - 1 : 0;
+    if (self->programs == NULL || value <= first || steps >= (uint64_t)(value - first))
+        return value;
+
+    return (uint8_t)(first + steps);
+}
+
+/* Half of the rings are in the order of the names, and the others shuffled (Fisher-Yates). */
+static void draw_ring(struct rng *rng, uint8_t nodes, uint8_t ring[NODES_MAX]) {
+    for (uint8_t i = 0; i < nodes; i++)
+        ring[i] = i;
+    if (rng_below(rng, 2) != 0)
+        return;
+
+    for (uint8_t i = (uint8_t)(nodes - 1); i > 0; i--) {
+        const uint8_t j = (uint8_t)rng_below(rng, i + 1u), swapped = ring[i];
+        ring[i] = ring[j];
+        ring[j] = swapped;
+    }
+}
+
+void plan_draw(struct fault_plan *self, const struct plan_options *options, uint64_t seed) {
+    memset(self, 0, sizeof *self);
+    self->seed = seed;
+    self->aimed = options;
+    self->nodes_min = options->nodes_min;
+    self->programs = options->programs;
+    self->calm_us = TIME_NEVER;
+    self->end_us = TIME_NEVER;
+
+    struct rng rng;
+    rng_init(&rng, rng_splitmix64(&seed)); /* the run uses the plain seed */
+    const uint8_t first_nodes = (uint8_t)time_max(FIRST_SEED_NODES, options->nodes_min);
+    const uint8_t nodes = ramp_up(self, first_nodes, draw_size(&rng, options));
+    draw_ring(&rng, nodes, self->ring);
+    elect_ring(&self->config, self->ring, nodes);
+    self->config.policy = options->policy;
+    self->config.broken = options->broken;
+    self->config.timers = timers_derive(nodes, options->policy, &options->timers);
+
+    self->leaves_faults = options->leaves_faults;
+    if (options->programs == NULL && options->faults_us == 0)
+        self->leaves_faults |= rng_below(&rng, LASTING_EVERY) == 0;
+}
+
+int plan_count_schedules(const struct fault_plan *self) {
+    if (self->aimed->faults_us > 0)
+        return FAULTS_MAX;
+    if (self->aimed->profile.has_memory || self->leaves_faults)
+        return 1;
+
+    return ramp_up(self, 1, SCHEDULES_WITHOUT_MEMORY);
+}
+
+/* ---- a finished plan ---------------------------------------------------------------- */
+
+int plan_count_faults(const struct fault_plan *self) {
+    int count = self->count;
+    while (count > 0 && self->fault[count - 1].cure)
+        count--;
+    return count;
+}
+
+void plan_adopt(struct fault_plan *self, const struct fault_plan *done) {
+    *self = *done;
+    self->count = (uint16_t)plan_count_faults(done);
+    if (self->calm_us < self->end_us)
+        plan_add_cures(self);
+}
+
+int64_t plan_recovery_us(const struct fault_plan *self) {
+    const struct timers *timers = &self->config.timers;
+    /* Programs have no known timers: their bound is a setting. */
+    if (self->programs != NULL)
+        return self->programs->recover_us;
+
+    const int64_t bound_us = self->leaves_faults ? timers_half_connected_recovery_us(timers)
+                                                 : timers_recovery_us(timers);
+    if (self->config.policy != QUORUM_ACTIVE)
+        return bound_us;
+    /* Changes of the list lie a membership delay apart, and a revived node waits to join. */
+    return bound_us + self->config.nodes * timers_membership_delay_us(timers) +
+           timers_join_us(timers);
+}
+
+/* The set without the removed node, and with every later node numbered one lower. */
+static struct node_set close_gap(struct node_set set, uint8_t removed) {
+    const uint16_t below = (uint16_t)(set.bits & set_all(removed).bits);
+    return (struct node_set){ (uint16_t)(below | (set.bits >> (removed + 1)) << removed) };
+}
+
+/* Rewrites a command for a ring without this node.  Returns false if nothing is left of it. */
+static bool remove_node(struct command *command, uint8_t removed) {
+    if (set_equal(command->who, set_of(removed)) || command->from == removed ||
+        command->to == removed)
+        return false;
+
+    command->who = close_gap(command->who, removed);
+    if (command->from != NODE_NONE && command->from > removed)
+        command->from--;
+    if (command->to != NODE_NONE && command->to > removed)
+        command->to--;
+
+    const uint8_t groups = command->group_count;
+    command->group_count = 0;
+    for (uint8_t i = 0; i < groups; i++) {
+        const struct node_set group = close_gap(command->group[i], removed);
+        command->group[i] = SET_EMPTY;
+        if (!set_is_empty(group))
+            command->group[command->group_count++] = group;
+    }
+
+    return command->kind != COMMAND_PARTITION || command->group_count > 0;
+}
+
+bool plan_without_node(struct fault_plan *self, uint8_t removed) {
+    const uint16_t count = self->count;
+    uint8_t nodes = 0;
+    REQUIRE(removed < self->config.nodes);
+
+    if (self->config.nodes == NODES_MIN || self->config.nodes <= self->nodes_min)
+        return false;
+    /* The setting `voters` names nodes, so none of them may go or get another name. */
+    if (self->programs != NULL &&
+        !set_is_empty(set_minus(self->programs->voters, set_all(removed))))
+        return false;
+
+    for (uint8_t i = 0; i < self->config.nodes; i++) {
+        const uint8_t node = self->ring[i];
+        if (node != removed)
+            self->ring[nodes++] = node > removed ? (uint8_t)(node - 1) : node;
+    }
+
+    self->ring[nodes] = 0;
+    /* elect_ring() is given a clean array, so that no successor of the larger ring is left. */
+    memset(self->config.next, 0, sizeof self->config.next);
+    elect_ring(&self->config, self->ring, nodes);
+
+    /* The timers that a user can set stay, so that the faults still fall where they fell. */
+    self->config.timers = timers_derive(nodes, self->config.policy, &self->config.timers);
+
+    self->count = 0;
+    for (uint16_t i = 0; i < count; i++) {
+        struct fault fault = self->fault[i];
+        if (remove_node(&fault.command, removed))
+            self->fault[self->count++] = fault;
+    }
+
+    return true;
+}
+
+struct trace_header plan_header(const struct fault_plan *self, const char *program) {
+    struct trace_header header;
+    memset(&header, 0, sizeof header);
+    text_copy(header.program, sizeof header.program, program);
+    text_format(header.scenario, sizeof header.scenario, "seed-%" PRIu64, self->seed);
+    header.subject = &subject_builtin;
+    header.engine = ENGINE_SIM;
+    header.seed = self->seed;
+    header.elect = self->config;
+    header.programs.recover_us = self->aimed->recover_us;
+
+    if (self->programs != NULL) {
+        /* The policy and the broken rules belong to the built-in election. */
+        header.elect.policy = QUORUM_NONE;
+        header.elect.broken = (struct rule_set){ 0 };
+        header.subject = &subject_program;
+        header.programs = *self->programs;
+    }
+
+    header.max_downtime_us = self->aimed->max_downtime_us;
+    memcpy(header.ring, self->ring, sizeof header.ring);
+    return header;
+}

@@ -1,0 +1,178 @@
+/* Turns the faults of a schedule into statements, with their repairs and the checks after them. */
+#include "harness/random_faults/schedule_script.h"
+
+#include <string.h>
+
+#include "harness/random_faults/schedule.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "systems/subject/trace/setup.h"
+
+enum { STATEMENTS_BYTES = 128 };
+
+struct script_writer {
+    const struct trace_header *header;
+    struct text text;
+    int count;
+};
+
+static int64_t tenths_us(const struct trace_header *header, int tenths) {
+    return header->elect.timers.vote_timeout_us * tenths / TENTHS_PER_P;
+}
+
+/* Adds the statements that begin a fault, with `separator` between them. */
+static void add_beginning(const struct aimed_fault *fault, const struct trace_header *header,
+                          const char *separator, struct text *out) {
+    fault_add_beginning(fault, (struct form_words){ 0 }, &header->elect.timers, separator, out);
+}
+
+/* ---- the scenario ---- */
+
+/* Adds statements, of which the first comes so long after the line above. */
+static void put(struct script_writer *self, int after_tenths, const char *statements) {
+    for (const char *at = statements, *end = at + strlen(at); at < end; after_tenths = 0) {
+        size_t length;
+        const char *line = text_next_line(&at, end, &length);
+        const struct short_text time = short_format(
+            "+%s%c", short_decimal(after_tenths, TENTHS_PER_P).data, after_tenths > 0 ? 'P' : 's');
+
+        text_addf(&self->text, "%-6s %.*s\n", time.data, (int)length, line);
+        self->count++;
+    }
+}
+
+static void put_expectation(struct script_writer *self, int after_tenths, const char *condition) {
+    const int64_t given_us = self->header->programs.recover_us;
+    const int64_t limit_us = given_us > 0 ? given_us : header_patience_us(self->header);
+    put(self, after_tenths,
+        text_temp("expect %s within %s", condition, short_duration(limit_us).data));
+}
+
+/* Adds what waits for the moment of a fault.  Returns how much later the fault strikes. */
+static int put_moment(struct script_writer *self, const struct aimed_fault *fault) {
+    switch (fault->moment) {
+    case MOMENT_SETTLED:
+        if (!header_is_scheduled(self->header))
+            return fault->delay_tenths;
+
+        put(self, 0, "wait job"); /* by chance, a fault would hardly ever meet a short one */
+        return 0;
+    case MOMENT_FAILOVER:
+        return fault->delay_tenths;
+    case MOMENT_RETURN: /* the fault would wait for a leader anyway, but could not demand one */
+        put_expectation(self, fault->delay_tenths, "leader");
+        return 0;
+    case MOMENT_TAKEOVER:
+        put(self, 0, "wait leader in others");
+        return 0;
+    case MOMENT_TOGETHER:
+        return 0;
+    default: /* the steps of a real system cannot be seen */
+        UNREACHABLE();
+    }
+}
+
+/* Repairs a fault, and the one before it if they overlap. */
+static void put_repairs(struct script_writer *self, const struct aimed_fault *fault) {
+    const char *own = fault->form->repair;
+    const char *earlier = fault_overlaps(fault) ? fault[-1].form->repair : "";
+
+    /* `revive` does nothing for the manager or server of a node that is still paused. */
+    const bool is_own_first = fault->form->family == FAMILY_PAUSE || earlier[0] == '\0';
+    put(self, fault->length_tenths, is_own_first ? own : earlier);
+    if (!text_equal(own, earlier))
+        put(self, 0, is_own_first ? earlier : own);
+}
+
+static void put_recovery(struct script_writer *self, int after_tenths) {
+    put_expectation(self, after_tenths, "single leader");
+    if (header_limits_losses(self->header))
+        put_expectation(self, 0, "writes");
+}
+
+/* Ends an episode.  A node that has returned can do harm at once, or only when it has rejoined.
+ * One that never rejoins ends the run, and is left to the final check of the members. */
+static void put_checks(struct script_writer *self) {
+    put_recovery(self, TENTHS_PER_P);
+    put(self, 0, "wait ready");
+    put_recovery(self, 0);
+    if (system_setup(self->header)->has_app)
+        put(self, 0, "wait app settled");
+
+    /* The monitor judges what is lost.  After a mere `read`, the next fault would not wait for it.
+     */
+    if (header_limits_losses(self->header))
+        put(self, 0, "wait nothing lost");
+}
+
+void schedule_script_write(const struct schedule *schedule, const struct trace_header *header,
+                           struct schedule_script *out) {
+    struct script_writer self = { header, text_in(out->text, sizeof out->text), 0 };
+
+    for (int i = 0; i < schedule->count; i++) {
+        const struct aimed_fault *fault = &schedule->fault[i];
+        struct text statements = text_local(STATEMENTS_BYTES);
+        if (i > 0 && fault->moment == MOMENT_SETTLED)
+            put_checks(&self);
+
+        const int after_tenths = put_moment(&self, fault);
+        out->strikes[i] = self.count;
+        add_beginning(fault, header, "\n", &statements);
+        put(&self, after_tenths, statements.data);
+
+        if (i + 1 == schedule->count || !fault_overlaps(fault + 1))
+            put_repairs(&self, fault);
+    }
+
+    put_checks(&self);
+    out->last_step = self.count;
+
+    /* What faults have done to the nodes that wait shows only when their turn comes. */
+    if (set_count(header_copies(header)) > 1) {
+        put(&self, 1, "crash leader");
+        put_expectation(&self, 0, "leader in others");
+        if (header_limits_losses(header))
+            put_expectation(&self, 0, "writes");
+        put(&self, TENTHS_PER_P / 2, "end");
+    }
+
+    out->count = self.count;
+    ENSURE(!self.text.cut);
+}
+
+void schedule_scenario(const struct schedule *schedule, const struct trace_header *header,
+                       struct scenario *out) {
+    struct schedule_script script;
+    struct statement_error error;
+    schedule_script_write(schedule, header, &script);
+
+    ENSURE(scenario_parse(script.text, strlen(script.text), "random", out, &error, 1) == 0);
+    scenario_use_real_times(out, &header->elect.timers);
+}
+
+/* ---- in words ---- */
+
+void schedule_describe(const struct schedule *schedule, const struct trace_header *header,
+                       struct text *out) {
+    static const char *const moments[] = { [MOMENT_SETTLED] = "; after the recovery, ",
+                                           [MOMENT_RETURN] = "; just after that, ",
+                                           [MOMENT_TAKEOVER] = ", and once another node leads, ",
+                                           [MOMENT_FAILOVER] = ", and a moment later ",
+                                           [MOMENT_TOGETHER] = " together with " };
+
+    for (int i = 0; i < schedule->count; i++) {
+        const struct aimed_fault *fault = &schedule->fault[i];
+        text_addf(out, "%s`", i > 0 ? moments[fault->moment] : "");
+        add_beginning(fault, header, "` with `", out);
+        text_add_char(out, '`');
+
+        const bool ends_later = i + 1 < schedule->count && fault_overlaps(fault + 1);
+        if (!ends_later && fault->form->repair[0] != '\0')
+            text_addf(out, " for %s%s", form_has(fault->form, TRAIT_MAY_HEAL) ? "at most " : "",
+                      short_seconds(tenths_us(header, fault->length_tenths)).data);
+    }
+}

@@ -1,0 +1,348 @@
+/* Chooses from the evidence of a row what to tell the author of the service.
+ *
+ * We see a service's lines, its exits and its sockets, but not its lock.  Each piece of advice
+ * stands under the condition that shows its reason, and where the run shows none there is none. */
+#include "harness/survey/survey_advice.h"
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "harness/survey/survey_faults.h"
+#include "harness/survey/survey_row.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/command.h"
+#include "core/trace/summary.h"
+#include "systems/subject/trace/jobs.h"
+#include "systems/subject/trace/tokens.h"
+#include "systems/subject/trace/work.h"
+
+#define NOTABLE_US (2 * US_PER_S)  /* a cost from which on a row that passes gets a remark */
+#define WAIT_LAG_US (US_PER_S / 2) /* the end of a wait is noticed within this time */
+enum { EXITS_NOTABLE = 3, REGULAR_MOVES_MIN = 3 };
+
+#define LEASE_ADVICE "give the lock a lease, and let the waiting copies ask for it again"
+#define TIMEOUT_ADVICE "give the client a timeout below the lease"
+
+static void advise(struct advice *out, const char *remedy) {
+    text_addf(&out->remedies, "%s\n", remedy);
+}
+
+/* ---- evidence ---- */
+
+/* When the numbers of the fault were taken. */
+static int64_t measured_us(const struct survey_row *row) {
+    return row->service.closed_us;
+}
+
+static bool targets_holder(const struct survey_row *row) {
+    return row->plan.fault->survey->target == NULL && row->plan.fault->survey->scope == FOR_SERVICE;
+}
+
+static bool shuts_holder_down(const struct survey_row *row) {
+    return targets_holder(row) && row->service.fault_command == COMMAND_SHUTDOWN;
+}
+
+/* Returns the time from the fault until another copy worked, or 0 if none did. */
+static int64_t takeover_us(const struct survey_row *row) {
+    const struct phase_evidence *phase = &row->phase[PHASE_FAILOVER];
+    return phase->successor != NODE_NONE ? phase->takeover_us - row->fault_us : 0;
+}
+
+/* A time in which a copy has waited for an answer from the store. */
+struct advice_wait {
+    uint8_t node; /* NODE_NONE: there was none */
+    int64_t length_us;
+    bool goes_on;
+};
+
+/* Returns the longest wait of these copies that has a part between the two times. */
+static struct advice_wait wait_within(const struct survey_row *row, struct node_set copies,
+                                      int64_t from_us, int64_t until_us) {
+    struct advice_wait longest = { .node = NODE_NONE };
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        const struct work_copy *copy = &row->service.work.copy[i];
+        const bool goes_on = copy->unanswered_us != TIME_NEVER;
+        const struct work_gap wait =
+            goes_on
+                ? (struct work_gap){ copy->unanswered_us, measured_us(row) - copy->unanswered_us }
+                : copy->longest_unanswered;
+        if (set_has(copies, i) && wait.length_us > longest.length_us && wait.from_us <= until_us &&
+            wait.from_us + wait.length_us >= from_us)
+            longest = (struct advice_wait){ i, wait.length_us, goes_on };
+    }
+
+    return longest;
+}
+
+/* When the fault was over, and the store served again. */
+static int64_t repaired_us(const struct survey_row *row) {
+    return time_max(row->repair_us, row->service.store_away_us);
+}
+
+/* Returns a wait with whose end an outage has ended that had outlasted the fault. */
+static struct advice_wait wait_behind(const struct survey_row *row, struct work_gap outage) {
+    const int64_t end_us = outage.from_us + outage.length_us;
+    const bool outlasts =
+        outage.from_us <= repaired_us(row) && end_us - repaired_us(row) >= NOTABLE_US;
+    struct node_set copies = SET_EMPTY;
+    for (uint8_t i = 0; i < NODES_MAX && outlasts; i++) {
+        const struct work_gap wait = row->service.work.copy[i].longest_unanswered;
+        if (wait.from_us + wait.length_us <= end_us + WAIT_LAG_US)
+            copies = set_with(copies, i);
+    }
+
+    return wait_within(row, copies, end_us - NOTABLE_US, end_us - NOTABLE_US);
+}
+
+static void add_wait(struct advice_wait wait, struct advice *out) {
+    text_addf(&out->remarks, "%s %s %s for an answer from the store\n", node_name(wait.node),
+              wait.goes_on ? "has waited" : "waited", summary_time(wait.length_us).data);
+}
+
+/* ---- failures ---- */
+
+/* Has the fault kept this copy from the store or from renewing, while it was the holder? */
+static bool was_affected(const struct survey_row *row, uint8_t node) {
+    const char *target = row->plan.fault->survey->target;
+    return node == row->phase[PHASE_FAULT].leader &&
+           (target == NULL || text_starts(target, "store"));
+}
+
+/* Adds why the old holder of an overlap went on, and what to change. */
+static void explain_overlap(const struct survey_row *row, const struct work_overlap *overlap,
+                            struct advice *out) {
+    const char *old = node_name(overlap->old_holder);
+    const int64_t told_us = row->service.work.copy[overlap->old_holder].told_us;
+    const bool has_told = told_us > row->fault_us;
+    const bool goes_on = row->service.is_still_split &&
+                         overlap->number == row->service.work.lock[overlap->lock].overlap.number;
+    const struct advice_wait wait =
+        wait_within(row, set_of(overlap->old_holder), overlap->from_us, overlap->until_us);
+
+    if (has_told && overlap->until_us - told_us > NOTABLE_US && !row->service.work.is_belief) {
+        text_addf(&out->remarks, "%s worked on after a line that matches --ends\n", old);
+        advise(out, "stop the work itself when the lock is lost");
+    } else if (wait.goes_on || (wait.node != NODE_NONE && !goes_on && !overlap->after_pause)) {
+        add_wait(wait, out);
+        advise(out, TIMEOUT_ADVICE
+               ", counting the time between two renewals, and stop working when one fails");
+    } else if (!row->service.is_store_wiped && !row->service.has_store_moved) {
+        /* Such a store might have confirmed the lock to both copies. */
+        if (goes_on && !has_told && overlap->length_us > NOTABLE_US)
+            text_addf(&out->remarks, "%s never noticed that it had lost the lock, or ignored it\n",
+                      old);
+        advise(out, "check the lock before each batch, and stop working when that fails");
+    }
+}
+
+static void describe_split_brain(const struct survey_row *row, struct advice *out) {
+    const struct work *work = &row->service.work;
+    const struct work_cost cost = work_cost(work, measured_us(row));
+    const struct work_overlap *overlap = &cost.worst;
+    const bool is_main_part = 2 * overlap->length_us >= cost.split_us;
+
+    if (is_main_part)
+        work_describe_overlap(work, overlap, &out->reason);
+    else
+        text_addf(&out->reason, "copies worked at once %u times, for %s in all",
+                  (unsigned)work->overlap_count, summary_time(cost.split_us).data);
+
+    if (overlap->from_us < row->fault_us) {
+        text_add(&out->reason, ", before any fault");
+        advise(out, "see that each copy has the lock before it works");
+        return;
+    }
+
+    if (is_main_part && was_affected(row, overlap->old_holder) &&
+        !work_has_breaks(work, overlap->lock) && !work_overlap_is_late_batch(overlap))
+        explain_overlap(row, overlap, out);
+    if (work_needs_fencing(work, overlap) && !row->service.is_still_split)
+        advise(out, WORK_FENCING_ADVICE);
+}
+
+static void explain_no_failover(const struct survey_row *row, struct advice *out) {
+    const struct phase_evidence *phase = &row->phase[PHASE_FAILOVER];
+    if (row->was_forced_down)
+        advise(out, "release the lock on SIGTERM, and exit");
+    else if (phase->successor == NODE_NONE && phase->gap == GAP_SERVICE && targets_holder(row))
+        advise(
+            out,
+            row->service.fault_command == COMMAND_KILL
+                ? "give the lock a lease, or let the store end silent connections (TCP keepalive)"
+                : LEASE_ADVICE);
+}
+
+static void explain_no_recovery(const struct survey_row *row, struct advice *out) {
+    const struct advice_wait wait =
+        wait_within(row, set_all(NODES_MAX), measured_us(row), measured_us(row));
+
+    if (wait.node != NODE_NONE) {
+        add_wait(wait, out);
+        advise(out, TIMEOUT_ADVICE);
+    } else if (row->service.is_store_wiped) {
+        advise(out, "let the service create anew what it keeps in the store, such as a schedule or "
+                    "a session");
+    }
+
+    if (row->service.exits >= EXITS_NOTABLE)
+        text_addf(&out->remarks, "the copies exited %u times after the repair%s%s\n",
+                  (unsigned)row->service.exits,
+                  row->service.last_output[0] != '\0' ? ", last with: " : "",
+                  row->service.last_output);
+}
+
+static void explain_no_successor(const struct survey_row *row, struct advice *out) {
+    if (row->phase[PHASE_LAST_STEP].successor != NODE_NONE || row->service.is_store_wiped)
+        return;
+
+    advise(out, row->phase[PHASE_FAILOVER].successor != NODE_NONE
+                    ? "let a waiting copy keep asking for the lock"
+                    : LEASE_ADVICE);
+}
+
+static void describe_two_successors(const struct survey_row *row, const struct work *work,
+                                    struct advice *out) {
+    struct work_overlap latest = row->service.work.worst;
+    for (uint8_t lock = 0; lock < work->lock_count; lock++) {
+        if (work->lock[lock].overlap.number > latest.number)
+            latest = work->lock[lock].overlap;
+    }
+
+    text_addf(&out->reason, "%s worked at once when the leader was crashed in the last step",
+              short_names(latest.nodes).data);
+}
+
+static void describe_long_outage(const struct survey_row *row, int64_t max_downtime_us,
+                                 struct advice *out) {
+    const struct advice_wait wait = wait_behind(row, row->service.outage);
+    text_addf(&out->reason, "no copy worked for %s%s, and --max-downtime is %s",
+              summary_time(row->service.outage.length_us).data,
+              row->service.outage.from_us == row->service.store_away_us
+                  ? " after the store was back"
+                  : "",
+              summary_time(max_downtime_us).data);
+
+    if (wait.node != NODE_NONE) {
+        add_wait(wait, out);
+        advise(out, TIMEOUT_ADVICE);
+    } else if (targets_holder(row) && takeover_us(row) > max_downtime_us) {
+        advise(out, "shorten the lease, or the pause between two tries to get the lock");
+    }
+}
+
+/* ---- remarks on a row that passes ---- */
+
+static void add_slow_return(const struct survey_row *row, struct work_gap outage,
+                            struct advice *out) {
+    const struct advice_wait wait = wait_behind(row, outage);
+    if (wait.node == NODE_NONE)
+        return;
+
+    text_addf(&out->remarks, "the downtime outlasted the fault by %s\n",
+              summary_time(outage.from_us + outage.length_us - repaired_us(row)).data);
+    add_wait(wait, out);
+    advise(out, "give the client a timeout, since TCP tries less and less often");
+}
+
+/* Has the handover after SIGTERM cost downtime, and taken about as long as that after a crash? */
+static bool is_shutdown_like_crash(const struct survey_row *row) {
+    return shuts_holder_down(row) && row->service.outage.length_us >= NOTABLE_US &&
+           takeover_us(row) >= survey_row_last_step_us(row) / 2;
+}
+
+static void describe_pass(const struct survey_row *row, struct advice *out) {
+    const struct work_cost cost = work_cost(&row->service.work, measured_us(row));
+    if (cost.worst.number > 0) {
+        work_describe_overlap(&row->service.work, &cost.worst, &out->remarks);
+        text_add(&out->remarks, cost.worst.after_pause ? "\n" : ", which --overlap allows\n");
+        if (work_needs_fencing(&row->service.work, &cost.worst))
+            advise(out, WORK_FENCING_ADVICE);
+    }
+
+    if (is_shutdown_like_crash(row))
+        advise(out, "for a quicker handover, see that the service releases the lock on SIGTERM");
+
+    add_slow_return(row, cost.longest, out);
+}
+
+/* ---- all of it ---- */
+
+static void describe_tokens(const struct system_state *ended, struct advice *out) {
+    tokens_describe_wrong(&ended->tokens, &ended->work,
+                          out->reason.length > 0 ? &out->remarks : &out->reason);
+    text_add_char(&out->remarks, '\n');
+    tokens_describe_late(&ended->tokens, &ended->work, &out->remarks);
+    text_add_char(&out->remarks, '\n');
+}
+
+/* Tells what had happened to the store in a row that fails. */
+static void describe_store(const struct survey_row *row, const struct system_state *ended,
+                           struct advice *out) {
+    const bool has_lost_writes = ended->writes.lost > 0;
+    if (row->service.is_store_wiped)
+        text_add(&out->remarks, "the store had lost all its data\n");
+    else if (row->service.has_store_moved)
+        text_add(&out->remarks, "the store had changed its leader\n");
+
+    if (ended->tokens.wrong.number > 0 && (row->service.is_store_wiped || has_lost_writes))
+        advise(out, "take the tokens from a counter that outlasts a loss of the store's data");
+    if (row->service.has_split_brain && row->service.has_store_moved && has_lost_writes &&
+        !row->service.is_store_wiped)
+        advise(out, "keep the lock in a store whose failover loses no writes, such as etcd");
+}
+
+/* Has the row failed by a job that the copy had begun when it got SIGTERM? */
+static bool has_dropped_job(const struct survey_row *row, const struct job_skip *skip) {
+    return skip->count > 0 && skip->periods == 0 && !skip->may_run && shuts_holder_down(row) &&
+           skip->node == row->phase[PHASE_FAULT].leader;
+}
+
+static void describe_moves(const struct survey_row *row, struct advice *out) {
+    const struct lock_moves *moves = &row->service.moves;
+    const bool is_regular =
+        moves->count >= REGULAR_MOVES_MIN && moves->longest_us <= moves->shortest_us * 3 / 2;
+
+    if (is_regular)
+        text_addf(&out->remarks, "the lock moved every %s without any fault\n",
+                  summary_time((moves->shortest_us + moves->longest_us) / 2).data);
+    else if (moves->count > 0)
+        text_addf(&out->remarks, "the lock moved %u time%s without any fault\n",
+                  (unsigned)moves->count, plural(moves->count));
+
+    /* It was taken, again and again, from a holder that went on working. */
+    if (is_regular && row->service.has_split_brain &&
+        moves->shortest_us > work_idle_us(&row->service.work, 0))
+        advise(out, "see that the holder's renewal extends the lease");
+}
+
+void advice_describe(const struct survey_row *row, const struct system_state *ended,
+                     enum property violated, int64_t max_downtime_us, struct advice *out) {
+    const enum survey_phase missed = survey_row_missed_phase(row);
+    describe_moves(row, out);
+    if (row->fault_us == TIME_NEVER)
+        return;
+
+    if (violated != PROPERTY_COUNT && row->service.has_split_brain)
+        describe_split_brain(row, out);
+    else if (violated == PROPERTY_S2 && survey_row_has_last_step(row))
+        describe_two_successors(row, &ended->work, out);
+    else if (missed == PHASE_FAILOVER)
+        explain_no_failover(row, out);
+    else if (missed == PHASE_RECOVERY && row->phase[missed].gap != GAP_STORE)
+        explain_no_recovery(row, out);
+    else if (missed == PHASE_LAST_STEP)
+        explain_no_successor(row, out);
+    else if (violated == PROPERTY_O1 && !survey_row_has_last_step(row))
+        describe_long_outage(row, max_downtime_us, out);
+    else if (missed == SURVEY_PHASES && violated == PROPERTY_COUNT)
+        describe_pass(row, out);
+
+    if (has_dropped_job(row, &ended->jobs.first_failure))
+        advise(out, "on SIGTERM, finish the running job or hand it back");
+
+    describe_tokens(ended, out);
+    if (out->reason.length > 0)
+        describe_store(row, ended, out);
+}

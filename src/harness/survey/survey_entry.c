@@ -1,0 +1,434 @@
+/* The entry keeps the verdict of its run, but has fewer words, since it stands beside a table. */
+#include "harness/survey/survey_entry.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "harness/survey/survey_advice.h"
+#include "harness/survey/survey_evidence.h"
+#include "harness/survey/survey_faults.h"
+#include "harness/survey/survey_results.h"
+#include "harness/survey/survey_row.h"
+#include "campaign/results_json.h"
+#include "campaign/run_entry.h"
+#include "campaign/table.h"
+#include "core/base/text.h"
+#include "core/checker/verdict.h"
+#include "core/trace/summary.h"
+#include "runtime/io/writer.h"
+#include "systems/subject/checker/properties.h"
+#include "systems/subject/report/app_report.h"
+#include "systems/subject/session/stores.h"
+#include "systems/subject/session/systems.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/client_summary.h"
+#include "systems/subject/trace/configuration.h"
+#include "systems/subject/trace/health.h"
+#include "systems/subject/trace/impact.h"
+#include "systems/subject/trace/job_describe.h"
+#include "systems/subject/trace/jobs.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work.h"
+#include "systems/subject/trace/writes.h"
+
+#define OTHER_OUTAGES_NOTABLE_US (5 * US_PER_S)
+enum {
+    WORDS_BYTES = 4000,
+    ELECTIONS_USUAL = 2, /* one for the fault, and one for its end */
+};
+
+/* ---- what the fault has done ---- */
+
+static bool has_cut_link(const struct survey_row *row) {
+    return row->plan.fault->survey->course == COURSE_EACH_LINK && row->fault_us != TIME_NEVER;
+}
+
+static void describe_link(const struct survey_row *row, struct text *out) {
+    const struct survey_link_end *end = row->link.end;
+    text_addf(out, "%s (%s) and %s (%s)", node_name(end[0].node), end[0].part,
+              node_name(end[1].node), end[1].part);
+}
+
+static void describe_details(const struct survey_row *row, struct text *out) {
+    text_addf(out, "%s\n", row->plan.fault->survey->legend);
+    if (has_cut_link(row)) {
+        text_add(out, "this link is between ");
+        describe_link(row, out);
+        text_add_char(out, '\n');
+    }
+
+    for (enum survey_phase phase = 0; phase < SURVEY_PHASES; phase++) {
+        if (phase == PHASE_LAST_STEP && !survey_row_has_last_step(row))
+            break;
+
+        evidence_describe_labelled(row, phase, out);
+        text_add_char(out, '\n');
+    }
+
+    if (survey_row_last_step_us(row) != SUMMARY_UNMEASURED)
+        text_addf(
+            out,
+            "that takeover, after a final crash of the leader, took %s and is not in the table\n",
+            summary_time(survey_row_last_step_us(row)).data);
+}
+
+/* Names the link that was cut, and the operator procedure that the recovery relied on. */
+static void add_label(struct results *results, const struct survey_row *row, struct entry *entry) {
+    const struct survey_link_end *end = row->link.end;
+    const char *procedure = row->procedure.action.data;
+    struct text label = text_local(WORDS_BYTES);
+
+    if (has_cut_link(row))
+        text_addf(&label, "%s%s-%s", node_name(end[0].node),
+                  end[0].node == row->phase[PHASE_FAULT].leader ? "(leader)" : "",
+                  node_name(end[1].node));
+    if (!set_is_empty(row->procedure.nodes)) {
+        text_addf(&label, "%s[%s]", label.length > 0 ? " " : "", procedure);
+        results_add_lines(
+            results, &results->notes,
+            text_temp("[%s]: The repair included this operator procedure.", procedure));
+    }
+
+    entry->label = results_copy(results, label.data);
+}
+
+/* Returns 0 for a fault that is over at once, or that the system may end by itself. */
+static int64_t held_us(const struct survey_row *row) {
+    const struct fault_form *fault = row->plan.fault;
+    const enum survey_course course = fault->survey->course;
+    if ((course != COURSE_LASTING && course != COURSE_EACH_LINK && course != COURSE_MIXED) ||
+        row->is_rolling || (fault->traits & TRAIT_MAY_HEAL) != 0 ||
+        survey_fault_repair(fault)[0] == '\0' || row->repair_us == TIME_NEVER)
+        return 0;
+
+    return time_max(row->repair_us - row->fault_us, 0);
+}
+
+static void describe_jobs(const struct campaign_run *run, struct text *out) {
+    const struct jobs jobs = jobs_at(&system_state(&run->result.account)->jobs, run->result.end_us);
+    text_add_char(out, '\n');
+    jobs_describe(&jobs, out);
+}
+
+static void write_facts(const void *context, struct writer *out) {
+    const struct survey_row *row = context;
+    evidence_write_json(row, out);
+
+    if (has_cut_link(row)) {
+        struct text link = text_local(WORDS_BYTES);
+        describe_link(row, &link);
+        writer_put(out, "link", link.data);
+    }
+}
+
+/* ---- a real system ---- */
+
+/* Returns the downtime that lies before the fault only because its writes were lost later. */
+static int64_t lost_before_us(const struct survey_row *row, const struct writes *writes) {
+    if (row->fault_us == TIME_NEVER || writes->past.until_us >= row->fault_us)
+        return 0;
+
+    return writes_cost(writes, 0, row->fault_us).paused_us - row->down_before_us;
+}
+
+/* Writes what the numbers do not show: a leader that lingered, and the most important other thing.
+ */
+static void describe_hidden(const struct campaign_run *run, struct text *out) {
+    const struct survey_row *row = run->own;
+    const struct summary *summary = &run->result.verdict.summary;
+    const int64_t before_us = lost_before_us(row, &system_state(&run->result.account)->writes);
+    const bool has_split = summary->split_brain_us > 0;
+
+    if (!has_split && summary_hides_claims(summary)) {
+        summary_describe_claims(summary, out);
+        text_add_char(out, '\n');
+    }
+
+    if (run->result.account.hint[0] != '\0')
+        text_addf(out, "%s", run->result.account.hint);
+    else if (!has_split && summary->counts_writes && client_summary(summary)->stale_reads > 0)
+        summary_describe_stale(summary, out);
+    else if (2 * row->down_before_us > row->fault_us - row->phase[PHASE_BASELINE].from_us)
+        text_add(out, "writes took more than half a second even before the fault");
+    else if (before_us >= US_PER_S)
+        text_addf(out, "the downtime includes %s of lost writes before the fault",
+                  short_seconds(before_us).data);
+    else if (row->elections > ELECTIONS_USUAL && !row->is_rolling)
+        text_addf(out, "a leader was elected %d times", (int)row->elections);
+    else if (summary->downtime_us > summary->longest.length_us + OTHER_OUTAGES_NOTABLE_US)
+        text_addf(out, "there were several outages, the longest of %s",
+                  short_seconds(summary->longest.length_us).data);
+}
+
+static void describe_versions(const struct campaign_run *run, struct text *out) {
+    const struct survey_row *row = run->own;
+    if (!survey_upgrades(row->plan.fault->survey) || set_is_empty(row->restarted))
+        return;
+
+    text_add(out, "at the end: ");
+    versions_describe(system_state(&run->result.account)->settings.version, out);
+    text_add_char(out, '\n');
+}
+
+static void describe_system(const struct campaign_run *run, struct entry *entry,
+                            struct advice *words) {
+    const enum property violated = entry->exit == EXIT_VIOLATED && run->result.has_started
+                                       ? run->result.property
+                                       : PROPERTY_COUNT;
+    if (violated == PROPERTY_W1 && entry->summary.lost_writes > 0)
+        entry->figure[SURVEY_FAILED_BY] = SUMMARY_LOST_WRITES;
+    if (violated == PROPERTY_S2 && entry->summary.split_brain_us > 0)
+        entry->figure[SURVEY_FAILED_BY] = SUMMARY_SPLIT_BRAIN;
+    const bool is_by_app =
+        violated == PROPERTY_A1 ||
+        (entry->summary.app.has_jobs && (violated == PROPERTY_J1 || violated == PROPERTY_J2));
+    if (is_by_app)
+        entry->figure[SURVEY_FAILED_BY] = SURVEY_BY_APP;
+
+    /* What holds an application up is worth knowing even if the row passes. */
+    const bool is_advice =
+        is_by_app || (entry->exit == EXIT_HOLDS && entry->summary.app.is_measured);
+    run_explain(run, is_advice ? &words->remedies : &words->remarks);
+    summary_describe_mishaps(&entry->summary, "", &words->remarks);
+    describe_versions(run, &words->remarks);
+    describe_hidden(run, &words->remarks);
+    run_remedy(run, &words->remedies);
+    text_add_char(&words->remedies, '\n');
+}
+
+/* ---- a service ---- */
+
+static void describe_service(const struct campaign_run *run, const struct entry *entry,
+                             struct advice *words) {
+    advice_describe(run->own, system_state(&run->result.account), run->result.property,
+                    run->spec.header.max_downtime_us, words);
+    if (entry->exit != EXIT_HOLDS)
+        describe_jobs(run, &words->remarks);
+    if (entry->cause == CAUSE_BUSY_MACHINE && words->reason.length > 0)
+        text_add(&words->reason, ", but waiting for a core can explain that");
+}
+
+/* ---- both ---- */
+
+/* An election that only the repair made possible is not a failover. */
+static void mark_lower_bounds(struct summary *summary, const struct phase_evidence *failover,
+                              bool was_down) {
+    summary->is_lower_bound = was_down;
+    summary->failover_us = SUMMARY_UNMEASURED;
+    summary->is_busy[SUMMARY_FAILOVER] = false;
+    summary->leadership = LEADERSHIP_VACANT;
+    summary->failover_due_us = failover->until_us - failover->from_us;
+}
+
+/* The times of a row leave out its last step and the final read of a store, but what these find
+ * lost or repeated counts. */
+static void take_numbers(const struct survey_row *row, struct entry *entry) {
+    struct summary *summary = &entry->summary;
+    if (survey_row_has_last_step(row) ||
+        (survey_row_is_of_service(row) && row->service.closed_us > 0)) {
+        const struct summary whole = *summary;
+        *summary = row->summary;
+        summary->lost_writes = whole.lost_writes;
+        summary->machine_busy |= entry->cause == CAUSE_BUSY_MACHINE;
+        if (entry->exit != EXIT_HOLDS)
+            summary->jobs = whole.jobs;
+        entry->figure[SURVEY_LAST_STEP_US] = survey_row_last_step_us(row);
+    }
+
+    entry->fault_us = held_us(row);
+    entry->figure[SURVEY_OUTAGE_US] =
+        summary->app.is_measured ? summary->app.worst_us : summary->longest.length_us;
+
+    const struct phase_evidence *failover = &row->phase[PHASE_FAILOVER];
+    const struct fault_survey *fault = row->plan.fault->survey;
+    if (row->was_down_at_repair || (failover->gap != GAP_NONE && failover->gap != GAP_APP))
+        mark_lower_bounds(summary, failover, row->was_down_at_repair);
+    if (entry->has_store && row->repair_us != TIME_NEVER &&
+        (failover->gap == GAP_STORE || (fault->is_total && fault->course == COURSE_LASTING)))
+        mark_lower_bounds(&entry->store, failover, entry->store.downtime_us > 0);
+}
+
+/* The worst missed phase is the reason, unless a property was violated.  The others are remarks. */
+static void describe_missed_phases(const struct campaign_run *run, struct advice *words) {
+    const struct survey_row *row = run->own;
+    for (enum survey_phase phase = 0; phase < SURVEY_PHASES; phase++) {
+        const enum phase_gap gap = row->phase[phase].gap;
+        if (gap == GAP_NONE || gap == GAP_SAFETY || gap == GAP_APP)
+            continue;
+
+        const bool is_reason =
+            run->result.property == PROPERTY_COUNT && phase == survey_row_missed_phase(row);
+        evidence_describe(row, phase, is_reason ? &words->reason : &words->remarks);
+        text_add_char(&words->remarks, '\n');
+        if (is_reason)
+            evidence_advise(row, phase, &words->remedies);
+    }
+}
+
+static void describe_run(const struct campaign_run *run, struct entry *entry,
+                         struct advice *words) {
+    const struct survey_row *row = run->own;
+    take_numbers(row, entry);
+    describe_missed_phases(run, words);
+    evidence_describe_calls(row, &words->remarks);
+
+    entry->is_skipped =
+        entry->exit == EXIT_HOLDS && row->phase[PHASE_FAULT].result == PHASE_SKIPPED;
+    if (entry->is_skipped)
+        evidence_describe(row, PHASE_FAULT, &words->reason);
+    if (row->was_forced_down && row->plan.fault->survey->course != COURSE_NO_FAULT)
+        text_addf(&words->remarks, "the shutdown of %s took over %s, and was ended by force\n",
+                  short_names(row->targets).data, summary_time(SURVEY_GRACE_US).data);
+
+    summary_describe_mishaps(&entry->store, "in the store, ", &words->remarks);
+    if (!survey_row_is_of_service(row))
+        describe_system(run, entry, words);
+    else if (row->service.closed_us > 0 && !entry->is_skipped)
+        describe_service(run, entry, words);
+
+    if (entry->exit != EXIT_HOLDS && run->result.has_started && row->fault_us == TIME_NEVER)
+        entry->figure[SURVEY_FAILED_BY] = SURVEY_BEFORE_FAULT;
+    if (entry->cause == CAUSE_GAVE_UP && survey_row_missed_phase(row) == SURVEY_PHASES)
+        text_add(&words->remedies, SURVEY_PATIENCE_ADVICE "\n");
+}
+
+/* The run's own remarks become details. */
+static void replace_words(struct results *results, const struct campaign_run *run,
+                          struct entry *entry) {
+    const struct survey_row *row = run->own;
+    struct advice words = { text_local(WORDS_BYTES), text_local(WORDS_BYTES),
+                            text_local(WORDS_BYTES) };
+    describe_run(run, entry, &words);
+    if (words.reason.length > 0)
+        entry->reason = results_copy(results, words.reason.data);
+
+    struct text details = text_local(WORDS_BYTES);
+    describe_details(row, &details);
+    if (!entry->summary.app.has_jobs)
+        describe_jobs(run, &details);
+
+    const char *of_run = survey_row_is_of_service(row) ? "" : entry->remarks;
+    entry->remarks = entry->advice = "";
+    results_add_lines(results, &entry->remarks, words.remarks.data);
+    results_add_lines(results, &entry->advice, words.remedies.data);
+
+    /* No line is added twice.  That about the client is a note for all rows. */
+    struct text client = text_local(WORDS_BYTES);
+    header_add_client(&run->spec.header, &client);
+    const char *all = entry->remarks;
+    results_add_lines(results, &all, client.data);
+    const size_t told_bytes = strlen(all);
+
+    results_add_lines(results, &all, details.data);
+    results_add_lines(results, &all, of_run);
+    if (!results->lacks_memory)
+        entry->details = all + told_bytes;
+}
+
+/* Notes, once for all rows, how far a pass can be trusted. */
+static void note_caveats(struct results *results, const struct campaign_run *run) {
+    const struct work *work = &system_state(&run->result.account)->work;
+    struct text note = text_local(WORDS_BYTES);
+
+    if (system_state(&run->result.account)->has_work && work->is_belief && !work->groups.has_job)
+        work_describe_measure(work, &note);
+    else if (run->result.cause == CAUSE_HELD)
+        text_add(&note, verdict_caveat(&run->result.verdict));
+
+    text_add_char(&note, '\n');
+    if (system_setup(&run->spec.header)->has_app)
+        app_report_describe_caveats(&system_state(&run->result.account)->app, &note);
+    else
+        jobs_describe_caveat(&system_state(&run->result.account)->jobs, work, &note);
+    results_add_lines(results, &results->notes, note.data);
+}
+
+/* Notes what the evidence rests on, where that is weaker than usual. */
+static void note_assumptions(struct results *results, const struct campaign_run *run) {
+    const struct survey_row *row = run->own;
+    struct text note = text_local(WORDS_BYTES);
+
+    if (system_setup(&run->spec.header)->is_failover_assumed && survey_row_is_of_service(row))
+        text_addf(&note, "A lease of %s was assumed. Give yours with --lease.\n",
+                  short_duration(SERVICE_LEASE_US).data);
+    else if (system_setup(&run->spec.header)->is_failover_assumed)
+        text_addf(&note, "A failover time of %s was assumed. Give yours with --set failover.\n",
+                  short_duration(SYSTEM_FAILOVER_US).data);
+
+    results_add_lines(results, &results->notes, note.data);
+}
+
+/* Notes a clause, which may be empty, as a sentence. */
+static void note_clause(struct results *results, struct text *clause) {
+    if (clause->length == 0)
+        return;
+
+    clause->data[0] = (char)toupper((unsigned char)clause->data[0]);
+    text_add_char(clause, '.');
+    results_add_lines(results, &results->notes, clause->data);
+}
+
+static void note_methods(struct results *results, const struct campaign_run *run) {
+    struct text client = text_local(WORDS_BYTES), members = text_local(WORDS_BYTES);
+    const struct verdict *verdict = &run->result.verdict;
+    if (verdict->has_store ? verdict->store.downtime_us > 0
+                           : verdict->summary.downtime_us != SUMMARY_UNMEASURED)
+        header_add_client(&run->spec.header, &client);
+    health_describe_method(&system_state(&run->result.account)->health, &members);
+
+    note_clause(results, &client);
+    note_clause(results, &members);
+}
+
+struct entry *survey_entry_add(struct results *results, const struct campaign_run *run) {
+    struct entry *entry = run_entry_add(results, run, run->spec.header.scenario);
+    if (entry == NULL)
+        return NULL;
+
+    for (int i = 0; i < SURVEY_FIGURES; i++)
+        entry->figure[i] = SUMMARY_UNMEASURED;
+    if (entry->is_measured) {
+        replace_words(results, run, entry);
+        add_label(results, run->own, entry);
+        note_methods(results, run);
+        note_caveats(results, run);
+        note_assumptions(results, run);
+        results_json_add_facts(results, entry, write_facts, run->own);
+    }
+
+    return entry;
+}
+
+/* ---- the layout of the table ---- */
+
+static void widen_names(struct results *results, const char *name) {
+    if (text_columns(name) > results->total[SURVEY_NAME_COLS])
+        results->total[SURVEY_NAME_COLS] = text_columns(name);
+}
+
+void survey_entry_plan(struct results *results, const struct trace_header *header,
+                       const struct fault_form *fault) {
+    const struct system_setup *setup = system_setup(header);
+    int64_t *columns = &results->total[SURVEY_COLUMNS];
+
+    *columns |= 1 << SUMMARY_FAILOVER | 1 << SUMMARY_DOWNTIME | 1 << SUMMARY_SPLIT_BRAIN;
+    if (fault->survey->scope == FOR_SYSTEM && setup->has_clients && !setup->stores_nothing)
+        *columns |= 1 << SUMMARY_LOST_WRITES;
+    if (setup->has_app)
+        *columns |= 1 << APP_COLUMN;
+    if (setup->has_app && setup->begins[0] != '\0')
+        *columns |= 1 << LOST_JOBS_COLUMN;
+    if (setup->groups.has_job)
+        *columns |= 1 << (setup->has_app ? DUPLICATE_JOBS_COLUMN : REPEATED_COLUMN);
+    if (setup->groups.has_job && setup->every_us > 0)
+        *columns |= 1 << SKIPPED_COLUMN;
+
+    const struct short_text procedure =
+        action_for_fault(setup->procedures, survey_fault_for_operator(fault, false));
+    widen_names(results, results->total[SURVEY_REPEATS] > 1 ? "  worst of 10" : SURVEY_HEADING);
+    widen_names(results,
+                text_temp("%s%s%s", fault->name,
+                          fault->survey->course == COURSE_EACH_LINK ? "-2 A(leader)-B" : "",
+                          procedure.data[0] != '\0' ? text_temp(" [%s]", procedure.data) : ""));
+}

@@ -1,0 +1,283 @@
+/* The evidence of a row, for the trace, for -v, for reports and for JSON. */
+#include "harness/survey/survey_evidence.h"
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/summary.h"
+#include "systems/subject/trace/health.h"
+#include "systems/subject/trace/impact.h"
+
+const char *const survey_phase_names[SURVEY_PHASES] = { "baseline", "fault", "failover", "recovery",
+                                                        "last step" };
+static const char *const result_names[] = {
+    [PHASE_NOT_REACHED] = "not-reached",   [PHASE_SKIPPED] = "skipped", [PHASE_PASSED] = "passed",
+    [PHASE_INCONCLUSIVE] = "inconclusive", [PHASE_FAILED] = "failed",
+};
+
+static bool checks_health(enum survey_phase phase) {
+    return phase == PHASE_BASELINE || phase == PHASE_RECOVERY;
+}
+
+static int64_t served_us(const struct phase_evidence *phase) {
+    const struct streak *streak = &phase->served;
+    return streak->first_us != TIME_NEVER ? streak->last_us - streak->first_us : 0;
+}
+
+static const char *name_or_null(uint8_t node) {
+    return node != NODE_NONE ? node_name(node) : NULL;
+}
+
+/* ---- what has been shown ---- */
+
+static void describe_members(const struct survey_row *row, const struct phase_evidence *phase,
+                             struct text *out) {
+    static const char *const how[HEALTH_METHOD_COUNT] = {
+        [HEALTH_BY_ROLE] = "by role only",
+        [HEALTH_BY_LOCAL_READ] = "with the leader's data",
+        [HEALTH_BY_STATUS] = "by the system's own replication status",
+    };
+
+    for (enum health_method method = 0; method < HEALTH_METHOD_COUNT; method++) {
+        struct node_set nodes = SET_EMPTY;
+        for (uint8_t node = 0; node < NODES_MAX; node++) {
+            if (set_has(phase->checked, node) && phase->member[node].method == method)
+                nodes = set_with(nodes, node);
+        }
+
+        if (set_is_empty(nodes))
+            continue;
+        if (survey_row_is_of_service(row))
+            text_addf(out, "; %s running", short_names(nodes).data);
+        else
+            text_addf(out, "; %s healthy, %s", short_names(nodes).data, how[method]);
+    }
+}
+
+static void describe_passed(const struct survey_row *row, enum survey_phase which,
+                            struct text *out) {
+    const struct phase_evidence *phase = &row->phase[which];
+    if (which == PHASE_FAULT) {
+        impacts_describe(&row->impacts, out);
+        if (row->impacts.count[row->plan.fault->survey->proof] == 0)
+            text_add(out, "SIGTERM was sent");
+        return;
+    }
+
+    text_addf(out, "%s for %s in a row", survey_row_is_of_service(row) ? "worked" : "served",
+              summary_time(served_us(phase)).data);
+    if (checks_health(which))
+        describe_members(row, phase, out);
+    else if (phase->successor != NODE_NONE)
+        text_addf(out, "; %s led", node_name(phase->successor));
+    else
+        text_add(out, "; no other node took over");
+}
+
+static void describe_skipped(const struct survey_row *row, enum survey_phase which,
+                             struct text *out) {
+    if (which == PHASE_FAULT) {
+        impact_describe(row->plan.fault->survey->proof, 0, out);
+        text_add(out, ", so the fault touched nothing");
+    } else {
+        text_add(out, row->plan.fault->survey->is_total ? "nothing can ride out this fault"
+                                                        : "there was nothing to ride out");
+    }
+}
+
+/* ---- what is missing ---- */
+
+static void describe_missed(const struct survey_row *row, enum survey_phase which,
+                            struct text *out) {
+    const struct phase_evidence *phase = &row->phase[which];
+    const struct short_text waited = summary_time(phase->until_us - phase->from_us);
+    const char *noun = survey_row_is_of_service(row) ? "copy" : "node";
+
+    if (phase->gap == GAP_SAFETY)
+        text_add(out, "a property was violated");
+    else if (phase->gap == GAP_APP)
+        text_add(out, phase->problem);
+    else if (phase->gap == GAP_SHUTDOWN)
+        text_addf(out, "%s did not shut down within %s", short_names(row->targets).data,
+                  waited.data);
+    else if (phase->gap == GAP_UPGRADE)
+        text_addf(out, "the upgrade is incomplete: %s", phase->problem);
+    else if (phase->gap == GAP_TOO_SHORT)
+        text_addf(out, "the fault was too short to be detected, since a takeover took %s",
+                  summary_time(survey_row_last_step_us(row)).data);
+    else if (phase->gap == GAP_TAKEOVER)
+        text_addf(out, "the leadership did not move within %s", waited.data);
+    else if (which == PHASE_BASELINE)
+        text_addf(out, "there was no steady state within %s: %s", waited.data, phase->problem);
+    else if (which == PHASE_RECOVERY)
+        text_addf(out, "the steady state did not return within %s%s: %s", waited.data,
+                  row->is_rolling ? text_temp(" of %s's restart", short_names(row->targets).data)
+                                  : "",
+                  phase->problem);
+    else if (phase->successor != NODE_NONE)
+        text_addf(out, "%s led%s, but after %s %s", node_name(phase->successor),
+                  which == PHASE_LAST_STEP ? " in the last step" : "", waited.data, phase->problem);
+    else if (which == PHASE_LAST_STEP && phase->gap == GAP_SERVICE)
+        text_addf(out, "no %s took over within %s when the leader was crashed in the last step",
+                  noun, waited.data);
+    else
+        text_addf(out, "no %s took over within %s, and %s", noun, waited.data, phase->problem);
+
+    if (phase->was_overloaded)
+        text_add(out, ", but waiting for a core can explain that");
+}
+
+void evidence_describe(const struct survey_row *row, enum survey_phase phase, struct text *out) {
+    switch (row->phase[phase].result) {
+    case PHASE_NOT_REACHED:
+        text_add(out, "the row ended first");
+        break;
+    case PHASE_SKIPPED:
+        describe_skipped(row, phase, out);
+        break;
+    case PHASE_PASSED:
+        describe_passed(row, phase, out);
+        break;
+    case PHASE_INCONCLUSIVE:
+    case PHASE_FAILED:
+        describe_missed(row, phase, out);
+        break;
+    }
+}
+
+void evidence_describe_labelled(const struct survey_row *row, enum survey_phase phase,
+                                struct text *out) {
+    const enum phase_result result = row->phase[phase].result;
+    text_addf(out, "%s %s: ", survey_phase_names[phase],
+              result == PHASE_NOT_REACHED ? "not reached" : result_names[result]);
+    evidence_describe(row, phase, out);
+}
+
+static void describe_call(const struct operator_call *call, const char *when, struct text *out) {
+    const bool has_failed = !set_is_empty(call->failed);
+    if (set_is_empty(call->nodes))
+        return;
+
+    text_addf(out, "%s, the operator procedure `%s` %s on %s%s%s\n", when, call->action.data,
+              has_failed ? "failed" : "ran",
+              short_names(has_failed ? call->failed : call->nodes).data,
+              call->output[0] != '\0' ? ": " : "", call->output);
+}
+
+void evidence_describe_calls(const struct survey_row *row, struct text *out) {
+    describe_call(&row->preparation, "before the fault", out);
+    describe_call(&row->procedure, "as part of the repair", out);
+}
+
+void evidence_advise(const struct survey_row *row, enum survey_phase phase, struct text *out) {
+    const struct phase_evidence *missed = &row->phase[phase];
+    if (missed->result != PHASE_INCONCLUSIVE || missed->gap == GAP_SAFETY ||
+        missed->gap == GAP_UPGRADE || missed->gap == GAP_APP)
+        return;
+
+    if (missed->was_overloaded || missed->gap == GAP_STORE)
+        text_add(out, SURVEY_PATIENCE_ADVICE "\n");
+    else if (survey_row_is_of_service(row))
+        text_add(out, "give the length of your lock's lease with --lease DUR\n");
+    else
+        text_add(out, "give the time that a failover may take with --set failover=DUR\n");
+}
+
+/* ---- JSON ---- */
+
+static void write_nodes(struct writer *out, const char *key, struct node_set nodes) {
+    writer_begin(out, key, '[');
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (set_has(nodes, node))
+            writer_put(out, NULL, node_name(node));
+    }
+    writer_end(out);
+}
+
+static void write_members(struct writer *out, const struct phase_evidence *phase) {
+    write_nodes(out, "unhealthy", phase->unhealthy);
+    writer_begin(out, "members", '{');
+
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        const struct member_health *member = &phase->member[node];
+        if (!set_has(phase->checked, node))
+            continue;
+
+        writer_begin(out, node_name(node), '{');
+        writer_put(out, "check", health_method_names[member->method]);
+        if (member->method == HEALTH_BY_LOCAL_READ && member->result != COMPARISON_PENDING) {
+            writer_put(out, "compared", member->compared);
+            writer_put(out, "missing", member->missing);
+            writer_put(out, "extra", member->extra);
+        }
+        writer_end(out);
+    }
+
+    writer_end(out);
+}
+
+static void write_call(struct writer *out, const char *key, const struct operator_call *call) {
+    if (set_is_empty(call->nodes))
+        return;
+
+    writer_begin(out, key, '{');
+    writer_put(out, "action", call->action.data);
+    write_nodes(out, "nodes", call->nodes);
+    write_nodes(out, "failed", call->failed);
+    writer_put(out, "output", call->output);
+    writer_end(out);
+}
+
+/* Opens the object of a phase, and writes what all phases have. */
+static void begin_phase_json(struct writer *out, const struct survey_row *row,
+                             enum survey_phase which, enum phase_result result) {
+    const struct phase_evidence *phase = &row->phase[which];
+    writer_begin(out, which == PHASE_LAST_STEP ? "last_step" : survey_phase_names[which], '{');
+    writer_put(out, "result", result_names[result]);
+    if (phase->until_us == 0)
+        return;
+
+    writer_put(out, "from_us", phase->from_us);
+    writer_put(out, "until_us", phase->until_us);
+    if (which == PHASE_FAULT) {
+        write_nodes(out, "targets", row->targets);
+        return;
+    }
+
+    writer_put(out, "timeout_us", phase->timeout_us);
+    writer_put(out, "served_us", served_us(phase));
+    if (checks_health(which)) {
+        write_members(out, phase);
+    } else {
+        writer_put(out, "old_leader", name_or_null(phase->leader));
+        writer_put(out, "new_leader", name_or_null(phase->successor));
+    }
+}
+
+void evidence_write_json(const struct survey_row *row, struct writer *out) {
+    writer_begin(out, "impact", '{');
+    for (enum impact impact = 0; impact < IMPACT_COUNT; impact++) {
+        if (row->impacts.count[impact] > 0)
+            writer_put(out, impact_names[impact], row->impacts.count[impact]);
+    }
+    writer_end(out);
+
+    writer_begin(out, "phases", '{');
+    for (enum survey_phase phase = 0; phase < PHASE_RECOVERY; phase++) {
+        begin_phase_json(out, row, phase, row->phase[phase].result);
+        writer_end(out);
+    }
+
+    /* The last step is a part of the recovery, and begins only if the rest has passed. */
+    const enum survey_phase last = survey_row_has_last_step(row) ? PHASE_LAST_STEP : PHASE_RECOVERY;
+    begin_phase_json(out, row, PHASE_RECOVERY, row->phase[last].result);
+    write_call(out, "preparation", &row->preparation);
+    write_call(out, "procedure", &row->procedure);
+    if (last == PHASE_LAST_STEP) {
+        begin_phase_json(out, row, last, row->phase[last].result);
+        writer_end(out);
+    }
+
+    writer_end(out);
+    writer_end(out);
+}

@@ -1,0 +1,23 @@
+/* Formats the evidence of a row's phases, as text and as JSON. */
+#pragma once
+
+#include "harness/survey/survey_row.h"
+#include "core/base/text.h"
+#include "runtime/io/writer.h"
+
+#define SURVEY_PATIENCE_ADVICE "to wait longer, give --set patience=DUR"
+
+extern const char *const survey_phase_names[SURVEY_PHASES];
+
+/* Appends a clause on what a phase has shown, or on what it lacks. */
+void evidence_describe(const struct survey_row *row, enum survey_phase phase, struct text *out);
+/* Likewise, after the name of the phase and its result. */
+void evidence_describe_labelled(const struct survey_row *row, enum survey_phase phase,
+                                struct text *out);
+/* Appends a line for each operator action that has run. */
+void evidence_describe_calls(const struct survey_row *row, struct text *out);
+/* Appends a line with the option that can decide an inconclusive phase. */
+void evidence_advise(const struct survey_row *row, enum survey_phase phase, struct text *out);
+
+/* Writes the members `impact` and `phases` of the row's object; see assets/manual/traces.md. */
+void evidence_write_json(const struct survey_row *row, struct writer *out);

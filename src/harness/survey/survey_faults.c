@@ -1,0 +1,131 @@
+/* Chooses from the table of faults by what is surveyed. */
+#include "harness/survey/survey_faults.h"
+
+#include <stddef.h>
+#include <string.h>
+
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/setup.h"
+
+const struct fault_form *survey_fault_at(int nth) {
+    for (const struct fault_form *form = sandbox_faults; form->name != NULL; form++) {
+        if (form->survey != NULL && nth-- == 0)
+            return form;
+    }
+
+    return NULL;
+}
+
+int survey_fault_index(const struct fault_form *self) {
+    int index = 0;
+    for (const struct fault_form *form = sandbox_faults; form < self; form++)
+        index += form->survey != NULL;
+
+    ENSURE(index < SURVEY_FAULTS_MAX);
+    return index;
+}
+
+static bool is_first_of_its_name(const struct fault_form *self) {
+    const struct fault_form *first = sandbox_faults;
+    while (!text_equal(first->name, self->name))
+        first++;
+    return first == self;
+}
+
+const char *survey_fault_name(int nth) {
+    const struct fault_form *fault;
+    for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
+        if (is_first_of_its_name(fault) && nth-- == 0)
+            return fault->name;
+    }
+
+    return NULL;
+}
+
+static const struct fault_form *original_of(const struct fault_form *self) {
+    return self->like != NULL ? fault_form_named(&subject_system, self->like) : self;
+}
+
+void survey_fault_add_beginning(const struct fault_form *self, struct form_words words,
+                                struct text *out) {
+    if (words.target == NULL)
+        words.target = self->survey->target != NULL ? self->survey->target : "leader";
+    words.step = self->survey->step;
+    ENSURE(form_words_fill(&words, original_of(self)->begin, "\n", out));
+}
+
+const char *survey_fault_repair(const struct fault_form *self) {
+    return self->repair != NULL ? self->repair : original_of(self)->repair;
+}
+
+const char *survey_fault_for_operator(const struct fault_form *self, bool is_rolling) {
+    if (is_rolling || self->survey->course == COURSE_UPGRADE)
+        return "rolling-restart";
+    return self->survey->course == COURSE_MIXED ? self->like : self->name;
+}
+
+static bool applies(const struct fault_survey *fault, const struct trace_header *header) {
+    const bool is_service = header->subject == &subject_service;
+    switch (fault->scope) {
+    case FOR_SYSTEM:
+        return !is_service && (!survey_upgrades(fault) ||
+                               action_is_listed(system_setup(header)->actions, VERB_UPGRADE));
+    case FOR_SERVICE:
+        return is_service;
+    case FOR_REPLICAS:
+        return is_service && system_setup(header)->store_nodes > 1;
+    }
+
+    UNREACHABLE();
+}
+
+const struct fault_form *survey_fault_find(const char *name, const struct trace_header *header) {
+    const struct fault_form *fault;
+    for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
+        if (text_equal(fault->name, name) && applies(fault->survey, header))
+            return fault;
+    }
+
+    return NULL;
+}
+
+const char *survey_fault_why_not(const char *name, const struct trace_header *header) {
+    const bool is_service = header->subject == &subject_service;
+    const struct fault_form *fault;
+    for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
+        if (!text_equal(fault->name, name))
+            continue;
+        if (!is_service && survey_upgrades(fault->survey))
+            return "needs the system's option upgrade-to=FOLDER (ringleader help upgrade)";
+        if (is_service && fault->survey->scope == FOR_REPLICAS)
+            return "needs a store of several nodes: give --store-nodes 3";
+    }
+
+    if (!is_service)
+        return "is a fault of a service with a lock (--store), and not of a real system";
+    return "is a fault of a real system, and not of a service with a lock";
+}
+
+void survey_statements_add(const char *statements, int64_t after_us, struct text *out) {
+    for (const char *at = statements, *end = at + strlen(at); at < end;) {
+        size_t length;
+        const char *line = text_next_line(&at, end, &length);
+        if (length == 0)
+            continue;
+
+        if (line[0] != '+')
+            text_addf(out, "+%lldms ", (long long)(after_us / US_PER_MS));
+        text_addf(out, "%.*s\n", (int)length, line);
+        after_us = 0;
+    }
+}
+
+void survey_statements_parse(const char *lines, struct scenario *out) {
+    struct statement_error error;
+    ENSURE(scenario_parse(lines, strlen(lines), "survey", out, &error, 1) == 0);
+}

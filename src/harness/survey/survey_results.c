@@ -1,0 +1,454 @@
+/* Formats a survey: its table, a note for each row that did not pass, and the worst result. */
+#include "harness/survey/survey_results.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "campaign/entry_blocks.h"
+#include "campaign/table.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/checker/verdict.h"
+#include "core/trace/summary.h"
+#include "report/document.h"
+#include "report/reproduce.h"
+#include "report/run_record.h"
+#include "report/sections.h"
+#include "report/subject_report.h"
+#include "systems/subject/scenario/faults.h"
+
+#define OUTAGE_MIN_US (100 * US_PER_MS) /* a smaller difference does not show in the table */
+enum { ROW_BYTES = 4000, SAID_BYTES = 16000, NAME_COLS_MAX = 80 };
+
+/* ---- the conclusion ---- */
+
+/* Is its result independent of any fault?  Such a failure may explain those of the other rows. */
+static bool is_without_fault(const struct entry *entry) {
+    return text_equal(entry->group, SURVEY_NO_FAULT) ||
+           entry->figure[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT;
+}
+
+static bool is_worse(const struct entry *entry, const struct entry *other) {
+    if (entry->exit != other->exit)
+        return exit_code_worse(other->exit, entry->exit) != other->exit;
+    if (entry->exit != EXIT_HOLDS && is_without_fault(entry) != is_without_fault(other))
+        return is_without_fault(entry);
+
+    const int64_t number = entry->figure[SURVEY_FAILED_BY];
+    if (number != other->figure[SURVEY_FAILED_BY])
+        return number > other->figure[SURVEY_FAILED_BY];
+    if (number == SUMMARY_LOST_WRITES)
+        return entry->summary.lost_writes > other->summary.lost_writes;
+    if (number == SURVEY_BY_APP ||
+        (entry->exit == EXIT_HOLDS &&
+         entry->summary.app.downtime_us != other->summary.app.downtime_us))
+        return entry->summary.app.downtime_us > other->summary.app.downtime_us;
+
+    /* The length of an outage that nothing can ride out says nothing about the subject. */
+    if (entry->exit == EXIT_HOLDS && entry->summary.is_lower_bound != other->summary.is_lower_bound)
+        return other->summary.is_lower_bound;
+
+    const bool goes_by_split =
+        entry->exit == EXIT_VIOLATED &&
+        table_rank(entry, SUMMARY_SPLIT_BRAIN) != table_rank(other, SUMMARY_SPLIT_BRAIN);
+    const enum summary_number time = goes_by_split ? SUMMARY_SPLIT_BRAIN : SUMMARY_DOWNTIME;
+    return table_rank(entry, time) > table_rank(other, time);
+}
+
+const struct entry *survey_worst_entry(const struct results *results) {
+    const struct entry *worst = NULL;
+    for (size_t i = 0; i < results->count; i++) {
+        const struct entry *entry = results->entry[i];
+        if (!entry->is_skipped && entry->cause != CAUSE_INTERRUPTED &&
+            (worst == NULL || is_worse(entry, worst)))
+            worst = entry;
+    }
+
+    return worst;
+}
+
+/* Is the downtime (the application's, if there is one) a sum of several outages? */
+static bool is_sum(const struct entry *entry) {
+    const struct summary *summary = &entry->summary;
+    const int64_t total_us =
+        summary->app.is_measured ? summary->app.downtime_us : summary->downtime_us;
+    const int64_t longest_us = entry->figure[SURVEY_OUTAGE_US];
+    return longest_us > 0 && total_us - longest_us >= OUTAGE_MIN_US;
+}
+
+static void describe_downtime(const struct entry *entry, const char *fault, struct text *out) {
+    const struct app_summary *app = &entry->summary.app;
+    text_addf(out, "%s caused the most downtime", fault);
+    if (app->downtime_us > 0)
+        text_addf(out, " of your application, %s%s%s", app->goes_on ? "at least " : "",
+                  summary_time(app->downtime_us).data, app->is_busy ? SUMMARY_BUSY_MARK : "");
+    else
+        text_addf(out, ", %s", summary_cell(&entry->summary, SUMMARY_DOWNTIME).data);
+
+    if (is_sum(entry))
+        text_addf(out, ", a sum of outages of up to %s",
+                  summary_time(entry->figure[SURVEY_OUTAGE_US]).data);
+}
+
+static void describe_loss(const struct entry *entry, const char *fault, struct text *out) {
+    text_add(out, fault);
+    if (entry->fault_us > 0)
+        text_addf(out, " of %s", table_fault_length(entry->fault_us).data);
+    text_addf(out, " lost %s acknowledged write%s",
+              summary_cell(&entry->summary, SUMMARY_LOST_WRITES).data,
+              plural((uint64_t)entry->summary.lost_writes));
+}
+
+static void describe_worst(const struct entry *worst, struct text *out) {
+    const struct summary *summary = &worst->summary;
+    const bool is_baseline = is_without_fault(worst);
+    const char *fault =
+        text_temp("%s %s", strspn(worst->group, "aeiou") > 0 ? "an" : "a", worst->group);
+
+    if (worst->figure[SURVEY_FAILED_BY] == SUMMARY_LOST_WRITES)
+        describe_loss(worst, fault, out);
+    else if (worst->figure[SURVEY_FAILED_BY] == SUMMARY_SPLIT_BRAIN)
+        text_addf(out, "%s caused %s of split brain", fault,
+                  summary_cell(summary, SUMMARY_SPLIT_BRAIN).data);
+    else if (worst->exit == EXIT_HOLDS &&
+             (summary->app.downtime_us > 0 || summary->downtime_us > 0))
+        describe_downtime(worst, is_baseline ? "the run without any fault" : fault, out);
+    else if (worst->cause == CAUSE_NOT_STARTED || worst->exit == EXIT_USAGE)
+        text_add(out, worst->reason);
+    else if (worst->exit != EXIT_HOLDS && is_baseline)
+        text_addf(out, "%s, %s",
+                  worst->figure[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT
+                      ? "without any fault"
+                      : "after the restart of a waiting copy",
+                  worst->reason);
+    else if (worst->exit != EXIT_HOLDS)
+        text_addf(out, "with %s, %s", fault, worst->reason);
+    else
+        text_add(out, "no downtime was seen");
+}
+
+/* That a service passes must not hide what its store has lost. */
+static void add_worst_of_store(const struct results *results, struct text *out) {
+    const struct entry *worst = NULL;
+    for (size_t i = 0; i < results->count; i++) {
+        const struct entry *entry = results->entry[i];
+        if (entry->has_store &&
+            entry->store.lost_writes > (worst != NULL ? worst->store.lost_writes : 0))
+            worst = entry;
+    }
+
+    if (worst == NULL)
+        return;
+
+    text_add(out, "; the store itself had ");
+    summary_describe_number(&worst->store, SUMMARY_LOST_WRITES, out);
+    text_addf(out, " in the row %s", worst->group);
+}
+
+static int64_t app_rank(const struct entry *entry) {
+    const struct app_summary *app = &entry->summary.app;
+    return 2 * app->goes_on + (app->lost_jobs > 0 || app->duplicate_jobs > 0);
+}
+
+/* The user came for the application, even if the worst is the cluster's doing. */
+static void add_worst_of_app(const struct results *results, const struct entry *worst,
+                             struct text *out) {
+    const struct entry *found = NULL;
+    for (size_t i = 0; i < results->count; i++) {
+        const struct entry *entry = results->entry[i];
+        if (entry->summary.app.is_measured &&
+            (found == NULL || app_rank(entry) > app_rank(found) ||
+             (app_rank(entry) == app_rank(found) &&
+              entry->summary.app.downtime_us > found->summary.app.downtime_us)))
+            found = entry;
+    }
+
+    if (found == NULL || worst->figure[SURVEY_FAILED_BY] == SURVEY_BY_APP ||
+        (worst->exit == EXIT_HOLDS && worst->summary.app.downtime_us > 0 && app_rank(found) == 0))
+        return;
+
+    text_add(out, "; ");
+    if (found != worst && (found->summary.app.downtime_us > 0 || app_rank(found) > 0))
+        text_addf(out, "in the row %s, ", found->group);
+    summary_describe_app(&found->summary.app, out);
+}
+
+static int conclude(const struct results *results, struct text *reason) {
+    const struct entry *worst = survey_worst_entry(results);
+    if (worst == NULL) {
+        text_add(reason, "nothing was tested");
+        return EXIT_INCONCLUSIVE;
+    }
+
+    struct text remedy = text_local(ROW_BYTES);
+    const char *advice = worst->advice;
+    describe_worst(worst, reason);
+    if (worst->exit == EXIT_HOLDS)
+        add_worst_of_store(results, reason);
+    if (worst->exit != EXIT_HOLDS && worst->figure[SURVEY_FAILED_BY] != SURVEY_BY_APP &&
+        results_next_line(&advice, &remedy))
+        text_addf(reason, "; %s", remedy.data);
+    add_worst_of_app(results, worst, reason);
+
+    return EXIT_HOLDS;
+}
+
+/* ---- the rows ---- */
+
+static void add_sentence(const struct text *clause, struct text *out) {
+    if (clause->length == 0)
+        return;
+
+    text_add_char(out, ' ');
+    text_add_char(out, (char)toupper((unsigned char)clause->data[0]));
+    text_add(out, clause->data + 1);
+    if (clause->data[clause->length - 1] != '.')
+        text_add_char(out, '.');
+}
+
+static void add_sentences(const char *lines, struct text *out) {
+    struct text line = text_local(ROW_BYTES);
+    while (results_next_line(&lines, &line))
+        add_sentence(&line, out);
+}
+
+/* Likewise, but only those that *said does not have yet. */
+static void add_new_sentences(const char *lines, struct text *said, struct text *out) {
+    struct text line = text_local(ROW_BYTES);
+    while (results_next_line(&lines, &line)) {
+        if (strstr(said->data, line.data) != NULL)
+            continue;
+
+        text_addf(said, "\n%s", line.data);
+        add_sentence(&line, out);
+    }
+}
+
+static void describe_failed_runs(const struct entry_group *group, struct text *out) {
+    size_t failed = 0;
+    for (size_t i = 0; i < group->count; i++)
+        failed += group->entry[i]->exit == EXIT_VIOLATED;
+
+    if (failed > 0 && failed < group->count)
+        text_addf(out, " %zu of %zu runs failed.", failed, group->count);
+}
+
+/* Does the reason say more than the table and the conclusion do? */
+static bool needs_reason(const struct results *results, const struct entry *entry) {
+    const struct entry *worst = survey_worst_entry(results);
+    if (entry->exit == EXIT_USAGE && worst != NULL && text_equal(entry->reason, worst->reason))
+        return false;
+
+    const int64_t failed_by = entry->figure[SURVEY_FAILED_BY];
+    if (failed_by == SURVEY_BEFORE_FAULT)
+        return worst != NULL && !text_equal(entry->reason, worst->reason);
+
+    return (entry->is_skipped || entry->exit != EXIT_HOLDS) && entry->cause != CAUSE_INTERRUPTED &&
+           failed_by == SUMMARY_UNMEASURED && entry != worst;
+}
+
+/* Rows that end before their fault have all tested the same, so the worst stands for them. */
+static bool repeats_worst(const struct results *results, const struct entry *entry) {
+    const struct entry *worst = survey_worst_entry(results);
+    return worst != NULL && entry->figure[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT &&
+           worst->figure[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT &&
+           !text_equal(entry->group, worst->group);
+}
+
+/* Does the row get a verdict of its own, with the application's diagnosis or log lines below? */
+static bool has_own_verdict(const struct results *results, const struct entry *entry) {
+    return entry->figure[SURVEY_FAILED_BY] == SURVEY_BY_APP ||
+           (entry->quotes[0] != '\0' && entry->cause != CAUSE_INTERRUPTED &&
+            !repeats_worst(results, entry));
+}
+
+static void add_row_lines(const struct results *results, enum audience audience,
+                          struct document *out) {
+    struct text said = text_local(SAID_BYTES);
+    text_add(&said, results->reason);
+
+    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+        const struct entry *entry = group.shown;
+        struct text words = text_local(ROW_BYTES);
+        if (audience < FOR_VERBOSE &&
+            (entry->exit == EXIT_HOLDS || repeats_worst(results, entry))) {
+            if (entry->exit == EXIT_HOLDS && entry->summary.app.is_measured)
+                add_new_sentences(entry->advice, &said, &words);
+            if (words.length > 0)
+                document_add(out, BLOCK_ITEM, "%s:%s", entry->group, words.data);
+            continue;
+        }
+
+        describe_failed_runs(&group, &words);
+        if (needs_reason(results, entry) && !has_own_verdict(results, entry)) {
+            add_sentences(entry->reason, &words);
+            text_addf(&said, "\n%s", entry->reason);
+        }
+
+        /* Rows that fail alike are explained once.  Other remarks qualify a row's own numbers. */
+        if (entry->exit == EXIT_VIOLATED && entry->figure[SURVEY_FAILED_BY] == SUMMARY_UNMEASURED)
+            add_new_sentences(entry->remarks, &said, &words);
+        else
+            add_sentences(entry->remarks, &words);
+
+        if (entry->figure[SURVEY_FAILED_BY] != SURVEY_BY_APP)
+            add_new_sentences(entry->advice, &said, &words);
+        if (audience >= FOR_VERBOSE)
+            add_sentences(entry->details, &words);
+
+        if (words.length > 0)
+            document_add(out, BLOCK_ITEM, "%s:%s", entry->group, words.data);
+    }
+}
+
+/* Adds these verdicts.  Advice that a row above has given is not repeated. */
+static void add_own_verdicts(const struct results *results, struct document *out) {
+    struct text said = text_local(SAID_BYTES), line = text_local(ROW_BYTES);
+    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+        const struct entry *entry = group.shown;
+        if (!has_own_verdict(results, entry))
+            continue;
+
+        document_add_toned(out, BLOCK_RESULT, sections_verdict_tone(entry->exit), "%s\t%s: %s",
+                           entry_verdict_word(entry), entry->group, entry->reason);
+        struct text lines = text_local(SAID_BYTES);
+        if (entry->figure[SURVEY_FAILED_BY] == SURVEY_BY_APP)
+            text_add(&lines, entry->advice);
+
+        for (const char *at = entry->quotes; results_next_line(&at, &line);) {
+            const bool is_advice = text_starts(line.data, QUOTE_ADVICE_INDENT);
+            if (is_advice && strstr(said.data, line.data) != NULL)
+                continue;
+
+            text_add(&said, is_advice ? line.data : "");
+            text_addf(&lines, "%s\n", line.data);
+        }
+        document_add_text(out, BLOCK_LINES, TONE_PLAIN, lines.data);
+    }
+}
+
+static void add_legend(const struct results *results, struct document *out) {
+    bool has_sum = false, has_skip = false;
+    struct text early = text_local(ROW_BYTES), interrupted = text_local(ROW_BYTES);
+    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+        has_sum |= is_sum(group.shown);
+        has_skip |= group.shown->is_skipped;
+        if (repeats_worst(results, group.shown))
+            text_addf(&early, ", %s", group.shown->group);
+        if (table_is_interrupted(&group))
+            text_addf(&interrupted, "%s%s", interrupted.length > 0 ? ", " : "", group.shown->group);
+    }
+
+    if (has_sum)
+        document_add(out, BLOCK_REMARK, "downtime: The sum of all outages of a run.");
+    if (has_skip)
+        document_add(out, BLOCK_REMARK, "SKIP: The fault touched nothing.");
+    if (early.length > 0)
+        document_add(out, BLOCK_ITEM, "These rows ended before their fault: %s%s.",
+                     survey_worst_entry(results)->group, early.data);
+    if (interrupted.length > 0)
+        document_add(out, BLOCK_ITEM, "Interrupted before their verdict: %s.", interrupted.data);
+}
+
+static void add_notes(const struct results *results, enum audience audience, struct document *out) {
+    add_legend(results, out);
+    add_row_lines(results, audience, out);
+
+    struct text note = text_local(ROW_BYTES);
+    for (const char *at = results->notes; results_next_line(&at, &note);)
+        document_add(out, BLOCK_ITEM, "%s", note.data);
+    entry_blocks_add_setup(out, results);
+
+    add_own_verdicts(results, out);
+}
+
+/* ---- the whole ---- */
+
+static void describe_setup(const struct results *results, struct text *out) {
+    text_addf(out, "%s nodes", short_count((uint64_t)results->total[SURVEY_NODES]).data);
+    if (results->total[SURVEY_FAULT_US] > 0)
+        text_addf(out, ", faults of at least %s",
+                  short_seconds(results->total[SURVEY_FAULT_US]).data);
+}
+
+static void add_runs(const struct results *results, struct document *out) {
+    bool has_definitions = false;
+    for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+        if (group.shown->record == NULL)
+            continue;
+
+        if (!has_definitions)
+            sections_define_numbers(out, &group.shown->record->header);
+        has_definitions = true;
+        entry_blocks_add_section(out, results, group.shown);
+    }
+}
+
+/* The totals may come from a file, so they are limited. */
+static struct table_style terminal_style(const struct results *results) {
+    const int64_t name_cols = results->total[SURVEY_NAME_COLS];
+    return (struct table_style){
+        .heading = SURVEY_HEADING,
+        .has_verdicts = true,
+        .omits_interrupted = true,
+        .columns = (unsigned)(results->total[SURVEY_COLUMNS] & ((1 << FIGURE_COLUMN) - 1)),
+        .name_cols = name_cols > 0 && name_cols < NAME_COLS_MAX ? (int)name_cols : NAME_COLS_MAX,
+    };
+}
+
+static void introduce(const struct results *results, struct document *out) {
+    const struct table_style style = terminal_style(results);
+    struct text setup = text_local(ROW_BYTES);
+    describe_setup(results, &setup);
+
+    document_add(out, BLOCK_TITLE, "%s, %s", results->subject, setup.data);
+    table_stream_head(out, &style);
+}
+
+static void announce(const struct results *results, const struct entry *entry,
+                     enum audience audience, struct document *out) {
+    const struct table_style style = terminal_style(results);
+    (void)audience;
+    table_stream_entry(out, results, &style, entry, (size_t)results->total[SURVEY_REPEATS]);
+}
+
+static void describe(const struct results *results, enum audience audience, struct document *out) {
+    if (audience != FOR_REPORT) {
+        const struct table_style style = terminal_style(results);
+        table_stream_end(out, results, &style, (size_t)results->total[SURVEY_REPEATS]);
+        add_notes(results, audience, out);
+        document_add(out, BLOCK_RESULT, "%s\tsurvey: %s", verdict_word(results->exit),
+                     results->reason);
+        return;
+    }
+
+    struct text setup = text_local(ROW_BYTES);
+    describe_setup(results, &setup);
+    sections_add_title(out, text_temp("What faults cost %s", results->subject),
+                       text_temp("Each run had a fresh cluster: %s.", setup.data));
+    sections_add_verdict(out, results->exit, results->reason);
+    table_add(out, results,
+              &(struct table_style){ .heading = SURVEY_HEADING, .has_verdicts = true });
+    add_notes(results, audience, out);
+    add_runs(results, out);
+
+    document_add(out, BLOCK_HEADING, "How to repeat the survey");
+    repeat_add_command(out, results->command, NULL);
+}
+
+const struct results_kind survey_results = {
+    .name = "survey",
+    .figure[SURVEY_FAILED_BY] = "failed_by",
+    .figure[SURVEY_LAST_STEP_US] = "last_step_us",
+    .figure[SURVEY_OUTAGE_US] = "longest_outage_us",
+    .total[SURVEY_NODES] = { "nodes", TOTAL_IS_MAXIMUM },
+    .total[SURVEY_FAULT_US] = { "fault_us", TOTAL_IS_MAXIMUM },
+    .total[SURVEY_REPEATS] = { "repeats", TOTAL_IS_MAXIMUM },
+    .total[SURVEY_COLUMNS] = { "table_columns", TOTAL_IS_BITS },
+    .total[SURVEY_NAME_COLS] = { "table_name_width", TOTAL_IS_MAXIMUM },
+    .conclude = conclude,
+    .introduce = introduce,
+    .announce = announce,
+    .describe = describe,
+};

@@ -1,0 +1,154 @@
+/* The state machine of a survey row, for every kind of subject:
+ *
+ *     baseline -> fault -> failover -> (repair) -> recovery -> (last step)
+ *
+ * Each phase ends when its evidence is in, or at its deadline.  assets/manual/results.md states the
+ * rules.  The machine does no I/O: it reads the monitor, and returns actions for its caller.  A row
+ * is plain data, which a worker process hands to its parent.  Times are cluster time. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "harness/survey/survey_faults.h"
+#include "harness/survey/survey_links.h"
+#include "harness/survey/survey_service.h"
+#include "core/checker/monitor.h"
+#include "core/scenario/faults.h"
+#include "core/trace/event.h"
+#include "core/trace/summary.h"
+#include "systems/subject/scenario/steady.h"
+#include "systems/subject/trace/health.h"
+#include "systems/subject/trace/impact.h"
+
+#define SURVEY_SOAK_US (60 * US_PER_S)  /* the baseline of the row without a fault */
+#define SURVEY_GRACE_US (30 * US_PER_S) /* from SIGTERM until the row goes on regardless */
+enum { SURVEY_SCRIPT_BYTES = 8192, SURVEY_PROBLEM_BYTES = 600 };
+
+enum survey_phase {
+    PHASE_BASELINE,
+    PHASE_FAULT,
+    PHASE_FAILOVER,
+    PHASE_RECOVERY,
+    PHASE_LAST_STEP, /* completes the recovery where standbys cannot be asked for their health */
+    SURVEY_PHASES
+};
+
+enum phase_result {
+    PHASE_NOT_REACHED, /* or not completed */
+    PHASE_SKIPPED,     /* the fault touched nothing, or the phase does not apply to it */
+    PHASE_PASSED,
+    PHASE_INCONCLUSIVE,
+    PHASE_FAILED,
+};
+
+/* Which evidence was missing when a phase ended. */
+enum phase_gap {
+    GAP_NONE,
+    GAP_SERVICE,
+    GAP_STORE,     /* the store of a service did not serve */
+    GAP_HEALTH,    /* see `unhealthy` */
+    GAP_TAKEOVER,  /* the leadership had to move, and did not */
+    GAP_SHUTDOWN,  /* a node did not stop */
+    GAP_UPGRADE,   /* an upgrade has not had its effect; see `problem` */
+    GAP_SAFETY,    /* a property was violated in the baseline */
+    GAP_APP,       /* the application did not recover, or cannot be checked; see `problem` */
+    GAP_TOO_SHORT, /* the last step took longer than the fault was observed */
+};
+
+struct phase_evidence {
+    enum phase_result result;
+    enum phase_gap gap;
+    int64_t from_us, until_us;
+    int64_t timeout_us;   /* without the extension for a busy machine */
+    bool was_overloaded;  /* the wait for a core exceeded the longest extension */
+    struct streak served; /* the last one */
+    bool has_served;      /* some streak has lasted a whole window */
+    int64_t cluster_us;   /* since when only the application is awaited, or 0 */
+
+    uint8_t leader, successor; /* when it began, and the first other one; each may be NODE_NONE */
+    int64_t takeover_us;       /* when the successor was first seen */
+
+    struct node_set checked, unhealthy;
+    struct member_health member[NODES_MAX];
+    char problem[SURVEY_PROBLEM_BYTES]; /* untrusted */
+};
+
+/* An action of the system's file that stands for an operator.  `nodes` is empty if none ran. */
+struct operator_call {
+    struct short_text action;
+    struct node_set nodes, failed;
+    char output[EVENT_TEXT_BYTES]; /* untrusted */
+};
+
+struct survey_plan {
+    const struct fault_form *fault;
+    int64_t fault_time_us; /* --set fault-time, or 0 */
+};
+
+struct survey_row {
+    struct survey_plan plan;
+    struct survey_link link; /* for COURSE_EACH_LINK; the caller sets it before the fault */
+
+    struct phase_evidence phase[SURVEY_PHASES];
+    enum survey_phase current; /* the one that began last */
+    struct impacts impacts;
+    struct node_set targets;     /* of the fault */
+    int64_t fault_us, repair_us; /* when they began, or TIME_NEVER */
+    int64_t observation_us;      /* how long a fault is observed if nobody takes over */
+    bool was_down_at_repair;     /* so the outage is only a lower bound */
+    bool was_forced_down;        /* the repair killed a node that was still shutting down */
+    struct operator_call preparation, procedure;
+    struct node_set restarted; /* by a rolling restart or upgrade, so far */
+
+    struct summary summary; /* before the last step, or else at the end of the row */
+    uint64_t elections;     /* since the fault */
+    int64_t down_before_us; /* the downtime that was known when the fault began */
+    struct service_log service;
+    char script[SURVEY_SCRIPT_BYTES]; /* a scenario that repeats the row */
+
+    /* The rest is private. */
+    int step;
+    int64_t step_us; /* when that began, or TIME_NEVER until the last action is done */
+    bool is_rolling; /* the nodes are being restarted in turn */
+    uint8_t turn;    /* which of them */
+    uint8_t leader;  /* before the latest event */
+    int64_t script_us, acted_us, compared_us, probed_us, unhealthy_us;
+};
+
+struct survey_action {
+    enum survey_action_kind {
+        SURVEY_WAIT,    /* for `waits_for` */
+        SURVEY_RUN,     /* `statements`, which are a scenario */
+        SURVEY_COMPARE, /* the members' data */
+        SURVEY_REPORT,  /* `phase`, which has ended */
+        SURVEY_END,
+    } kind;
+    char statements[2 * SURVEY_STATEMENTS_BYTES];
+    enum survey_phase phase;
+    const char *waits_for;         /* static storage */
+    int64_t since_us, deadline_us; /* of that wait; the latter may be TIME_NEVER */
+};
+
+void survey_row_begin(struct survey_row *self, struct survey_plan plan);
+/* Takes the next event, after the monitor has. */
+void survey_row_event(struct survey_row *self, const struct monitor *monitor,
+                      const struct event *event);
+/* Returns what to do now.  Once the cluster has started, call it after each event and at least
+ * every STEADY_POLL_US, but not while statements are still running. */
+struct survey_action survey_row_next(struct survey_row *self, const struct monitor *monitor,
+                                     int64_t now_us);
+
+static inline bool survey_row_is_of_service(const struct survey_row *self) {
+    return self->plan.fault->survey->scope != FOR_SYSTEM;
+}
+
+static inline bool survey_row_has_last_step(const struct survey_row *self) {
+    return self->phase[PHASE_LAST_STEP].from_us > 0;
+}
+
+/* Returns the first phase that failed, or else the first inconclusive one, or else SURVEY_PHASES.
+ */
+enum survey_phase survey_row_missed_phase(const struct survey_row *self);
+/* Returns how long the takeover of the last step took, or SUMMARY_UNMEASURED. */
+int64_t survey_row_last_step_us(const struct survey_row *self);

@@ -1,0 +1,181 @@
+/* Carries out the actions of a row's state machine in a run. */
+#include "harness/survey/survey_run.h"
+
+#include <stdlib.h>
+
+#include "harness/survey/survey_evidence.h"
+#include "harness/survey/survey_faults.h"
+#include "harness/survey/survey_links.h"
+#include "harness/survey/survey_row.h"
+#include "campaign/run.h"
+#include "core/base/text.h"
+#include "core/trace/command.h"
+#include "core/trace/state.h"
+#include "runtime/session/session.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/health.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/writes.h"
+
+struct survey_observer {
+    struct campaign_run *job;
+    struct survey_row *row;
+    struct survey_board *board;
+    bool has_ended;
+    int64_t resume_us; /* the row does not advance before this */
+    struct scenario scenario;
+};
+
+/* Leaves the run without a verdict.  It winds down once the note has become an event. */
+static void give_up(struct survey_observer *self, struct run *run, const char *why) {
+    struct command note = { .kind = COMMAND_NOTE, .note_kind = NOTE_GAVE_UP };
+    text_copy(note.note, sizeof note.note, why);
+    run_submit(run, &note);
+    self->has_ended = true;
+}
+
+static void choose_link(struct survey_observer *self, struct run *run) {
+    const struct session *session = run_session(run);
+    const struct state *state = &session->monitor.state;
+    const struct system_setup *setup = system_setup(&session->header);
+
+    struct survey_links links;
+    survey_links_find(&links, state, state_leader(state, session->now_us),
+                      header_is_own_system(&session->header));
+    const int to_last = survey_links_to_last_follower(&links);
+    if (!atomic_exchange(&self->board->has_started, true)) {
+        self->board->can_move_leader = to_last >= 0 && !state->has_many_leaders &&
+                                       !setup->moves_first_leader &&
+                                       action_is_listed(setup->actions, VERB_RESIGN);
+        self->board->link_count = links.count;
+    }
+
+    if (self->row->plan.fault->survey->course != COURSE_EACH_LINK)
+        return;
+
+    /* The row after the last link is that with another leader. */
+    const int part = (int)self->job->place.part;
+    const int index = part > 0 && part == self->board->link_count ? to_last : part;
+    if (index < 0 || index >= links.count) {
+        give_up(self, run, "its cluster has other roles than the first one");
+        return;
+    }
+
+    self->row->link = links.link[index];
+}
+
+/* A phase becomes an expectation or a note in the trace, so that `explain` reaches the same verdict
+ * and quotes the same log lines. */
+static void report_phase(const struct survey_row *row, enum survey_phase which, struct run *run) {
+    const struct phase_evidence *phase = &row->phase[which];
+    if (phase->result < PHASE_PASSED)
+        return;
+
+    struct text evidence = text_local(EVENT_TEXT_BYTES);
+    evidence_describe_labelled(row, which, &evidence);
+    if (phase->result == PHASE_INCONCLUSIVE) {
+        const struct command note = command_note(NOTE_UNDECIDED, evidence.data);
+        run_submit(run, &note);
+    } else if (phase->gap != GAP_SAFETY && phase->gap != GAP_APP) {
+        run_add_expectation(run, evidence.data, phase->result == PHASE_PASSED);
+    }
+}
+
+static void end_row(struct survey_observer *self, struct run *run) {
+    const enum survey_phase missed = survey_row_missed_phase(self->row);
+    self->has_ended = true;
+    if (missed == SURVEY_PHASES || run_session(run)->monitor.verdict.exit != EXIT_HOLDS) {
+        run_last_until(run, 0);
+        return;
+    }
+
+    struct text reason = text_local(NOTE_BYTES);
+    evidence_describe(self->row, missed, &reason);
+    give_up(self, run, reason.data);
+}
+
+static void advance(struct survey_observer *self, struct run *run) {
+    const struct session *session = run_session(run);
+    const struct survey_action action =
+        survey_row_next(self->row, &session->monitor, session->now_us);
+
+    switch (action.kind) {
+    case SURVEY_WAIT:
+        run_wait_for(run, action.waits_for, action.since_us, action.deadline_us);
+        break;
+    case SURVEY_RUN:
+        survey_statements_parse(action.statements, &self->scenario);
+        run_switch_scenario(run, &self->scenario);
+        break;
+    case SURVEY_COMPARE: {
+        const struct command compare = health_compare_command();
+        run_submit(run, &compare);
+        break;
+    }
+    case SURVEY_REPORT:
+        report_phase(self->row, action.phase, run);
+
+        /* Evidence arrives on the clients' tick (see clients_next_tick_us()).  The fault comes
+         * between two ticks, or it would race with a write of every client. */
+        if (action.phase == PHASE_BASELINE)
+            self->resume_us = (session->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
+        break;
+    case SURVEY_END:
+        end_row(self, run);
+        break;
+    }
+}
+
+static int64_t steer(void *context, struct run *run) {
+    struct survey_observer *self = context;
+    const struct session *session = run_session(run);
+    const struct monitor *monitor = &session->monitor;
+    const bool is_idle = session->player.index == session->player.count &&
+                         session->pending_next == session->pending_count;
+
+    if (!state_is_ready(&monitor->state))
+        return TIME_NEVER;
+
+    /* A violation can displace the note of give_up(), so any verdict ends the wait for that. */
+    const bool has_verdict = monitor->verdict.exit != EXIT_HOLDS;
+    if (monitor->has_error && has_verdict)
+        run_end(run);
+    else if (monitor->gave_up[0] != '\0' || monitor->verdict.commands_failed > 0 ||
+             (self->has_ended && has_verdict))
+        run_last_until(run, 0);
+    else if (is_idle && !self->has_ended && session->now_us >= self->resume_us)
+        advance(self, run);
+
+    if (self->job->spec.on_phase != NULL)
+        self->job->spec.on_phase(self->has_ended ? "final check"
+                                                 : survey_phase_names[self->row->current]);
+    return session->now_us < self->resume_us ? self->resume_us : session->now_us + STEADY_POLL_US;
+}
+
+static void on_event(void *context, struct run *run, const struct event *event) {
+    struct survey_observer *self = context;
+    survey_row_event(self->row, &run_session(run)->monitor, event);
+    if (event->kind == EVENT_READY && !survey_row_is_of_service(self->row))
+        choose_link(self, run);
+}
+
+void survey_run_play(struct campaign_run *run, struct survey_board *board) {
+    struct survey_observer *self = calloc(1, sizeof *self);
+    if (self == NULL) {
+        run_result_of_error(ERR_NO_MEMORY, NULL, &run->result);
+        return;
+    }
+
+    self->job = run;
+    self->row = run->own;
+    self->board = board;
+    survey_row_begin(self->row, self->row->plan);
+
+    const struct run_observer observer = { self, .after = on_event, .steer = steer };
+    struct run_spec spec = run->spec;
+    spec.for_us = TIME_NEVER;
+    spec.skips_member_check = true; /* the recovery phase includes it */
+    run_play(&spec, &observer, &run->result);
+
+    free(self);
+}

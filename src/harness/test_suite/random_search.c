@@ -1,0 +1,421 @@
+/* Plays seeds round by round, and adds up those that pass.
+ *
+ * The seeds of a program reuse its processes.  If that turns out to be unsound, the search starts
+ * over with new ones, in the same order. */
+#include "harness/test_suite/random_search.h"
+
+#include <inttypes.h>
+
+#include "harness/random_faults/fault_plan.h"
+#include "harness/random_faults/sometimes.h"
+#include "harness/test_suite/failed_seed.h"
+#include "harness/test_suite/profile.h"
+#include "harness/test_suite/test_search.h"
+#include "harness/test_suite/trial.h"
+#include "campaign/campaign.h"
+#include "campaign/reporter.h"
+#include "campaign/results.h"
+#include "campaign/run.h"
+#include "campaign/run_entry.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/checker/verdict.h"
+#include "core/scenario/waiver.h"
+#include "core/describe/compact.h"
+#include "core/trace/summary.h"
+#include "core/trace/survives.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/version.h"
+#include "runtime/program/pool.h"
+#include "runtime/session/programs.h"
+
+enum {
+    FIRST_SEEDS = 8,
+    ROUND_SEEDS = 120,              /* of the next round; each further one has twice as many */
+    ROUND_SEEDS_WITHOUT_MEMORY = 8, /* such runs are longer, and the scenarios wait for them */
+    DOUBLINGS_MAX = 7,
+    SEEDS_PER_LASTING = 2, /* one run with lasting faults for so many others */
+};
+
+/* The own bytes of a run. */
+struct seed_run {
+    struct fault_plan plan;
+    struct trial trial;
+    bool uses_pool;
+};
+
+/* ---- adding up ---- */
+
+static void raise_total(struct results *results, enum test_total total, int64_t us) {
+    results->total[total] = time_max(results->total[total], us);
+}
+
+static void count_run(struct results *results, const struct trial *trial,
+                      const struct verdict *verdict) {
+    results->total[TOTAL_RANDOM_RUNS]++;
+    results->total[TOTAL_LASTING_RUNS] += trial->done.leaves_faults;
+    results->total[TOTAL_TAKEOVER_RUNS] += set_count(trial->leaders) > 1;
+    results->total[TOTAL_FAULTS] += plan_count_faults(&trial->done);
+    results->total[TOTAL_SITUATIONS] |= (int64_t)trial->seen;
+
+    raise_total(results, TOTAL_WORST_FAILOVER, verdict->summary.failover_us);
+    raise_total(results, TOTAL_WORST_OUTAGE, verdict->summary.longest.length_us);
+    raise_total(results, TOTAL_WORST_SPLIT_BRAIN, verdict->summary.split_brain_us);
+    raise_total(results, TOTAL_WORST_LINGERING, summary_lingering_us(&verdict->summary));
+    raise_total(results, TOTAL_WORST_RECOVERY, trial->recovered_us);
+
+    results_add_checked(results, &verdict->unjudged);
+}
+
+/* Takes back all that count_run() has added up for a program. */
+static void forget_runs(struct results *results) {
+    static const enum test_total totals[] = {
+        TOTAL_RANDOM_RUNS,     TOTAL_LASTING_RUNS,   TOTAL_FAULTS,
+        TOTAL_WORST_FAILOVER,  TOTAL_WORST_OUTAGE,   TOTAL_WORST_SPLIT_BRAIN,
+        TOTAL_WORST_LINGERING, TOTAL_WORST_RECOVERY, TOTAL_TAKEOVER_RUNS,
+    };
+
+    for (size_t i = 0; i < COUNT_OF(totals); i++)
+        results->total[totals[i]] = 0;
+}
+
+/* ---- the campaign of a series ---- */
+
+static bool may_reuse(const struct random_search *self) {
+    return self->reuses && pool_obstacle(self->pool) == OBSTACLE_NONE;
+}
+
+static bool must_start_over(const struct random_search *self) {
+    return self->reuses && pool_is_tainted(self->pool);
+}
+
+static bool wants(const struct campaign *campaign, const struct campaign_run *run) {
+    const struct random_search *self = ((const struct seed_series *)campaign->context)->search;
+    (void)run;
+    return self->failure == NULL && !must_start_over(self) &&
+           !test_is_over(&self->reporter->results);
+}
+
+static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
+    struct seed_series *series = campaign->context;
+    series->is_over = run->place.position >= campaign->count;
+    if (series->is_over || campaign->positions_begun >= series->due || !wants(campaign, run))
+        return NEXT_NONE;
+
+    struct seed_run *own = run->own;
+    struct fault_plan *plan = &own->plan;
+    plan_draw(plan, &series->options, series->search->request->seeds.first + run->place.position);
+    own->uses_pool = may_reuse(series->search) && !programs_have_twins(plan->seed);
+    run->spec.header = plan_header(plan, program_version);
+    text_format(run->name, sizeof run->name, "seed %" PRIu64, plan->seed);
+    return NEXT_RUN;
+}
+
+static void play(const struct campaign *campaign, struct campaign_run *run) {
+    struct seed_run *own = run->own;
+    (void)campaign;
+    trial_play(&own->trial, &own->plan, &run->spec, NULL, &run->result);
+}
+
+static void take(struct campaign *campaign, struct campaign_run *run) {
+    struct random_search *self = ((struct seed_series *)campaign->context)->search;
+    const struct seed_run *own = run->own;
+    if (test_run_is_void(&run->result))
+        return;
+
+    if (own->trial.has_failed)
+        self->failure = campaign_run_hold(run);
+    else if (run->result.err == ERR_NONE)
+        count_run(&self->reporter->results, &own->trial, &run->result.verdict);
+    else
+        (void)run_entry_add(&self->reporter->results, run, RANDOM_GROUP);
+}
+
+static void play_series(struct seed_series *series) {
+    struct random_search *self = series->search;
+    struct results *results = &self->reporter->results;
+    if (series->is_over || !wants(&series->campaign, NULL))
+        return;
+
+    struct campaign_limits limits = self->request->limits;
+    if (self->passing.due + self->lasting.due == 1)
+        limits.deadline_us = self->request->first_run_deadline_us;
+
+    programs_launcher.pool = self->reuses ? self->pool : NULL;
+    campaign_play(&series->campaign, &limits);
+    programs_launcher.pool = NULL;
+
+    if (series->campaign.ending == ENDING_ERROR)
+        results->ending = ENDING_ERROR;
+}
+
+static void rewind_series(struct random_search *self, struct seed_series *out) {
+    const struct test_request *request = self->request;
+    out->search = self;
+    out->due = 0;
+    out->is_over = request->lasting == (out->options.leaves_faults ? LASTING_NO : LASTING_ONLY);
+
+    const unsigned may_last = SURVIVES(PARTITION) | SURVIVES(RESTART);
+    if (out->options.leaves_faults && (out->options.profile.survives.waived & may_last) == may_last)
+        out->is_over = true;
+
+    out->campaign = (struct campaign){
+        .context = out,
+        .count = test_seed_count(request),
+        .own_bytes = sizeof(struct seed_run),
+        .mode = request->limits.jobs == 1 ? PLAY_IN_TURN : PLAY_ON_THREADS,
+        .next = next,
+        .play = play,
+        .take = take,
+        .wants = wants,
+    };
+}
+
+/* ---- rounds ---- */
+
+static void rewind_rounds(struct random_search *self) {
+    rewind_series(self, &self->passing);
+    rewind_series(self, &self->lasting);
+    self->rounds_played = 0;
+}
+
+static void play_round(struct random_search *self, int round) {
+    if (round == 0) {
+        struct seed_series *first = self->passing.is_over ? &self->lasting : &self->passing;
+
+        /* The first seed runs alone, so that no other competes with it for a busy machine. */
+        first->due = 1;
+        play_series(first);
+
+        first->due = FIRST_SEEDS;
+        play_series(first);
+        return;
+    }
+
+    const uint64_t seeds = self->gives_no_memory ? ROUND_SEEDS_WITHOUT_MEMORY : ROUND_SEEDS;
+    self->passing.due += seeds << time_min(round - 1, DOUBLINGS_MAX);
+    play_series(&self->passing);
+
+    self->lasting.due = 1 + self->passing.due / SEEDS_PER_LASTING;
+    play_series(&self->lasting);
+}
+
+/* Returns the run that has failed, which is held, or NULL. */
+static struct campaign_run *play_due_rounds(struct random_search *self) {
+    while (self->rounds_played < self->rounds_due)
+        play_round(self, self->rounds_played++);
+
+    struct campaign_run *failure = self->failure;
+    self->failure = NULL;
+    return failure;
+}
+
+/* Returns as failed_seed_tell(). */
+static bool tell_failure(struct random_search *self, const struct campaign_run *run) {
+    const struct seed_run *own = run->own;
+    if (!failed_seed_tell(&(struct failed_seed){ self->request, self->reporter, run, &own->plan,
+                                                 &own->trial, self->pool, own->uses_pool }))
+        return false;
+
+    count_run(&self->reporter->results, &own->trial, &run->result.verdict);
+    self->passing.campaign.unplayed = self->lasting.campaign.unplayed = 0;
+    return true;
+}
+
+/* Tells a failure, unless reuse may have hidden an earlier one or has caused this one. */
+static void settle_failure(struct random_search *self, const struct campaign_run *run) {
+    if (((const struct seed_run *)run->own)->uses_pool) {
+        pool_test_now(self->pool);
+        if (must_start_over(self))
+            return;
+    }
+
+    if (!tell_failure(self, run) && signals_pending() == 0)
+        pool_distrust(self->pool);
+}
+
+static uint64_t first_seed(const struct test_request *request) {
+    return request->seeds.first + request->limits.shard.index - 1;
+}
+
+/* Plays all rounds again with new processes.  They may not get as far as `suspect`, a run that has
+ * failed with reused ones, or NULL; so that still has its chance. */
+static void start_over(struct random_search *self, const struct campaign_run *suspect) {
+    self->reuses = false;
+    programs_end_twins(first_seed(self->request));
+    forget_runs(&self->reporter->results);
+    rewind_rounds(self);
+
+    struct campaign_run *failure = play_due_rounds(self);
+    if (failure != NULL || suspect != NULL)
+        (void)tell_failure(self, failure != NULL ? failure : suspect);
+    campaign_run_release(failure);
+}
+
+bool random_search_play(struct random_search *self) {
+    self->rounds_due++;
+    struct campaign_run *failure = play_due_rounds(self);
+    if (failure != NULL)
+        settle_failure(self, failure);
+    if (must_start_over(self) && !test_is_over(&self->reporter->results))
+        start_over(self, failure);
+
+    campaign_run_release(failure);
+    return !self->passing.is_over || !self->lasting.is_over;
+}
+
+/* ---- getting to know a program ---- */
+
+static void play_profile(const struct campaign *campaign, struct campaign_run *run) {
+    profile_play(&run->spec, campaign->context, &run->result);
+}
+
+/* A program that breaks the protocol here would do so with every seed, and may take seconds for
+ * it.  Any other mistake is left for the seeds to find. */
+static void measure_profile(struct random_search *self, struct plan_options *options) {
+    struct results *results = &self->reporter->results;
+    const struct run_spec spec = { profile_header(options), .wants_account = true };
+
+    struct campaign_run *run = campaign_play_one(
+        &(struct campaign){ .context = &options->profile, .play = play_profile }, &spec);
+    if (run == NULL) {
+        results->lacks_memory = true;
+        return;
+    }
+
+    text_copy(run->name, sizeof run->name, "first run");
+    const bool has_failed = run->result.property == PROPERTY_N1 && !test_run_is_void(&run->result);
+    struct entry *entry = has_failed || run->result.cause == CAUSE_ERROR
+                              ? run_entry_add(results, run, RANDOM_GROUP)
+                              : NULL;
+    if (entry != NULL && has_failed) {
+        test_add_repeat(results, entry, SEARCH_RANDOM, self->request->seeds.first, NULL);
+        reporter_take(self->reporter, entry, run);
+    }
+
+    campaign_run_release(run);
+}
+
+/* Notes the faults that would have to be claimed, and of which the program has said nothing. */
+static void note_unclaimed(struct results *results, struct survival survives) {
+    const unsigned faults = survival_spared(survives) & ~(unsigned)survives.waived;
+    struct text note = text_local(RUN_LINE_BYTES);
+    if (faults == 0)
+        return;
+
+    waiver_add_faults(faults, &note);
+    text_add(&note, ": if the program is meant to survive that, add ");
+    waiver_add_member(faults, "", &note);
+    text_add(&note, " to `init_ok`");
+    results_add_lines(results, &results->notes, note.data);
+}
+
+static void prepare_programs(struct random_search *self, struct plan_options *options) {
+    const struct test_request *request = self->request;
+    self->programs = request->settings->programs;
+    self->programs.is_recover_assumed = self->programs.recover_us == 0;
+    self->programs.recover_us = test_recover_us(request);
+
+    options->programs = &self->programs;
+    options->policy = QUORUM_MAJORITY; /* which survives every kind of fault */
+    options->timers.hop_us = request->spec.header.elect.timers.hop_us;
+
+    measure_profile(self, options);
+    self->reporter->results.total[TOTAL_WAIVED] = options->profile.survives.waived;
+}
+
+static void note_gaps(const struct test_request *request, const struct plan_options *options,
+                      struct results *results) {
+    if (request->lasting == LASTING_NO)
+        results_add_lines(results, &results->notes,
+                          "cuts and crashes that are never repaired: if a leader is due even then, "
+                          "give --set lasting=yes");
+    if (request->settings->programs.recover_us == 0)
+        results_add_lines(results, &results->notes,
+                          text_temp("a leader sooner than %s after the last fault: give --recover",
+                                    words_duration(TEST_RECOVER_US).data));
+    note_unclaimed(results, options->profile.survives);
+}
+
+/* ---- the search ---- */
+
+static struct plan_options options_of(const struct test_request *request) {
+    return (struct plan_options){
+        .nodes_min = (uint8_t)request->nodes.first,
+        .nodes_max = (uint8_t)request->nodes.last,
+        .policy = request->settings->quorum,
+        .broken = request->settings->broken,
+        .timers = request->settings->timers,
+        .max_downtime_us = request->settings->max_downtime_us,
+        .recover_us = request->settings->programs.recover_us,
+        .faults_us = request->faults_us,
+        .messages = request->tells,
+        .message_count = request->tell_count,
+    };
+}
+
+static void prepare_totals(const struct random_search *self, const struct plan_options *options) {
+    int64_t *total = self->reporter->results.total;
+    total[TOTAL_RANDOM_RUNS_DUE] = self->request->has_seeds ? 0 : TEST_RUNS_LEAST;
+
+    for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
+        if (options->programs != NULL || !sometimes_applies(kind, options->policy))
+            total[TOTAL_SITUATIONS] |= INT64_C(1) << kind;
+    }
+}
+
+void random_search_only_profile(struct random_search *self) {
+    struct plan_options options = options_of(self->request);
+    if (self->request->spec.header.subject->runs_command)
+        prepare_programs(self, &options);
+}
+
+void random_search_begin(struct random_search *self) {
+    const struct test_request *request = self->request;
+    struct plan_options options = options_of(request);
+
+    /* Only the first seed starts each program twice, to test that it is deterministic. */
+    programs_first_seed(first_seed(request));
+    if (request->spec.header.subject->runs_command) {
+        prepare_programs(self, &options);
+        note_gaps(request, &options, &self->reporter->results);
+        self->gives_no_memory = !options.profile.has_memory;
+        self->pool = pool_open();
+        self->reuses = self->pool != NULL;
+        self->reporter->results.lacks_memory |= self->pool == NULL;
+    }
+
+    prepare_totals(self, &options);
+    self->passing.options = self->lasting.options = options;
+    self->lasting.options.leaves_faults = true;
+    rewind_rounds(self);
+
+    (void)random_search_play(self);
+    programs_end_twins(first_seed(request));
+}
+
+static void note_obstacle(struct results *results, enum reuse_obstacle obstacle) {
+    static const char *const note[] = {
+        [OBSTACLE_NONE] = "",
+        [OBSTACLE_LEFTOVER] =
+            "more runs: processes could not be reused; let each `init` reset all state",
+        [OBSTACLE_FILES] =
+            "more runs: processes could not be reused; use `store`, not files in $NODE_DIR",
+    };
+
+    results_add_lines(results, &results->notes, note[obstacle]);
+}
+
+void random_search_end(struct random_search *self) {
+    /* If the time has run out in another search, this only counts the seeds that are left. */
+    play_series(&self->passing);
+    play_series(&self->lasting);
+
+    results_add_campaign(&self->reporter->results, &self->passing.campaign);
+    results_add_campaign(&self->reporter->results, &self->lasting.campaign);
+
+    if (self->pool != NULL)
+        note_obstacle(&self->reporter->results, pool_obstacle(self->pool));
+    pool_close(self->pool);
+}

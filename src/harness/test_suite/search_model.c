@@ -1,0 +1,318 @@
+/* The model checker as a campaign, in which each number of nodes has a position and an entry.
+ *
+ * As the only search it explores each to its end.  Beside the others it takes turns, whose work is
+ * counted in states and done by one thread, so that it finds the same on any machine. */
+#include "harness/test_suite/search_model.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "harness/program_model/model_check.h"
+#include "harness/program_model/model_check_report.h"
+#include "harness/program_model/model_request.h"
+#include "harness/test_suite/scenario_search.h"
+#include "harness/test_suite/test_search.h"
+#include "campaign/campaign.h"
+#include "campaign/save.h"
+#include "campaign/run.h"
+#include "campaign/run_entry.h"
+#include "core/base/macros.h"
+#include "core/base/require.h"
+#include "core/scenario/setting.h"
+#include "report/command_line.h"
+#include "runtime/session/setup.h"
+#include "runtime/threads/waiting.h"
+
+enum { TURN_STATES_LEAST = 100000, TURN_GROWTH = 4, TURN_STATES_MOST = 25600000 };
+
+/* Most rules are needed only after certain faults.  If one is broken and the user has chosen no
+ * faults, these are tried in turn; all at once would have too many states. */
+static const uint8_t faults_for_rules[][BOUND_COUNT] = {
+    { [BOUND_KILLS] = 1 },
+    { [BOUND_CUTS] = 1 },
+    { [BOUND_PARTITIONS] = 1 },
+    { [BOUND_LATE] = 1, [BOUND_RESIGNS] = 1 },
+    { [BOUND_KILLS] = 2 },
+    { [BOUND_KILLS] = 1, [BOUND_LATE] = 1 },
+    { [BOUND_KILLS] = 1, [BOUND_PARTITIONS] = 1 },
+    { [BOUND_KILLS] = 2, [BOUND_LOSSES] = 1 },
+};
+
+struct model_search {
+    const struct test_request *request;
+    struct model_progress *progress;
+    struct reporter *reporter;
+};
+
+static bool is_alone(const struct test_request *request) {
+    return request->searches == 1u << SEARCH_MODEL;
+}
+
+struct number_range search_model_nodes(const struct test_request *request) {
+    struct number_range nodes = request->nodes;
+    if (is_alone(request) && request->has_nodes)
+        return nodes;
+
+    if (nodes.first < TEST_USUAL_NODES && nodes.last >= TEST_USUAL_NODES)
+        nodes.first = TEST_USUAL_NODES;
+    if (is_alone(request))
+        nodes.last = nodes.first;
+    else if (nodes.last > EXPLORE_NODES_MAX)
+        nodes.last = EXPLORE_NODES_MAX;
+    return nodes;
+}
+
+static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
+    const struct model_search *self = campaign->context;
+    self->progress->is_over |= run->place.position >= campaign->count;
+    if (self->progress->is_over || (campaign->played > 0 && !is_alone(self->request)))
+        return NEXT_NONE;
+
+    struct settings settings = *self->request->settings;
+    settings.nodes = (uint8_t)(search_model_nodes(self->request).first + run->place.position);
+    settings.seed = 0;
+    settings.engine = ENGINE_SIM;
+    settings.given |= SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE);
+
+    /* The model's time is not that of the user's limits. */
+    settings_forget(&settings, SETTING_RECOVER);
+    settings_forget(&settings, SETTING_MAX_DOWNTIME);
+
+    struct diagnostics wrong;
+    const bool is_valid = setup_header(&settings, NULL, NULL, &run->spec.header, &wrong);
+    ENSURE(is_valid);
+
+    run->spec.header.engine = ENGINE_CHECK;
+    text_format(run->name, sizeof run->name, MODEL_GROUP ", %d nodes", settings.nodes);
+    return NEXT_RUN;
+}
+
+/* ---- one check ---- */
+
+static const struct run_spec *running; /* the callbacks of a search have no context */
+
+static bool must_stop(void) {
+    return run_must_stop(running);
+}
+
+static void show_progress(const struct search_stats *stats) {
+    waiting_headline(text_temp("%s states, all paths of %" PRIu32 " steps%s",
+                               short_count(stats->states).data, stats->depth,
+                               stats->judged > 0 ? "; checking recovery" : ""),
+                     TIME_NEVER, "");
+}
+
+static void prepare_check(const struct model_search *self, struct campaign_run *run) {
+    struct check *check = memset(run->own, 0, sizeof *check);
+    check->header = run->spec.header;
+    check->trace = run->spec.scratch_trace;
+    check->request = *self->request->model;
+    check->request.config.elect.nodes = run->spec.header.elect.nodes;
+
+    struct search_limits *limits = &check->request.limits;
+    running = &run->spec;
+    limits->interrupted = must_stop;
+    limits->progress = self->request->limits.hides_progress ? NULL : show_progress;
+    if (is_alone(self->request))
+        return;
+
+    limits->jobs = 1;
+    if (self->progress->states_max < limits->states_max)
+        limits->states_max = self->progress->states_max;
+}
+
+static enum err run_checks(const struct model_search *self, struct campaign_run *run,
+                           struct err_info *info) {
+    const struct model_request *asked = self->request->model;
+    const bool chooses_faults = asked->config.elect.broken.bits != 0 && !asked->bounds_faults;
+    struct check *check = run->own;
+    struct explore_config *config = &check->request.config;
+
+    for (size_t i = 0; i < COUNT_OF(faults_for_rules); i++) {
+        prepare_check(self, run);
+        if (chooses_faults) {
+            memcpy(config->bound, faults_for_rules[i], sizeof config->bound);
+            config->liveness =
+                config->elect.policy != QUORUM_NONE && explore_judges(config, PROPERTY_L1);
+        }
+
+        const enum err err = check_run(check, info);
+        if (err != ERR_NONE || !chooses_faults || check->outcome != CHECK_HOLDS)
+            return err;
+    }
+
+    return ERR_NONE;
+}
+
+static bool can_explore(const struct check *check) {
+    return check->outcome != CHECK_REFUSED && check->outcome != CHECK_DOUBTFUL;
+}
+
+/* Without random faults, a pass takes all states of at least one number of nodes. */
+static bool forbids_pass(const struct model_search *self, const struct check *check) {
+    if (is_alone(self->request))
+        return check->outcome != CHECK_HOLDS;
+
+    return check->outcome == CHECK_STOPPED && self->progress->sizes_done == 0 &&
+           self->request->limits.shard.index <= 1 && !test_has_search(self->request, SEARCH_RANDOM);
+}
+
+static void play(const struct campaign *campaign, struct campaign_run *run) {
+    const struct model_search *self = campaign->context;
+    const struct check *check = run->own;
+    struct run_result *result = &run->result;
+    struct err_info info = { "" };
+
+    const enum err err = run_checks(self, run, &info);
+    if (err != ERR_NONE) {
+        run_result_of_error(err, &info, result);
+        return;
+    }
+
+    run->spec.header = check->header;
+    result->has_started = true;
+    result->has_scratch_trace = check->has_trace;
+    result->end_us = check->violation.t_us;
+    result->property = check_failed_property(check);
+
+    if (result->property != PROPERTY_COUNT) {
+        result->verdict.exit = EXIT_VIOLATED;
+        result->cause = CAUSE_VIOLATION;
+    } else if (forbids_pass(self, check)) {
+        result->verdict.exit = EXIT_INCONCLUSIVE;
+        result->cause = check->outcome == CHECK_STOPPED ? CAUSE_ENDED_EARLY : CAUSE_NOT_CHECKED;
+    }
+}
+
+/* ---- its result ---- */
+
+static const char *repeat_command(const struct model_search *self, const struct check *check) {
+    struct results *results = &self->reporter->results;
+    const char *states = text_temp("%" PRIu64, check->request.limits.states_max);
+    const struct line_changes changes = {
+        .without = { "time" },
+        .with = { { .name = "only", .text = "model" },
+                  { .name = "nodes", .text = text_temp("%d", check->request.config.elect.nodes) },
+                  { .name = check->request.limits.jobs == 1 ? "jobs" : NULL, .text = "1" },
+                  { is_alone(self->request) ? NULL : "states", states, .is_setting = true } },
+        .unmet_needs = test_unmet_needs(1u << SEARCH_MODEL, check->header.subject),
+    };
+
+    return results_command(results, &changes);
+}
+
+/* A later turn with as many nodes takes over the entry of the earlier one. */
+static void update_entry(const struct model_search *self, struct campaign_run *run) {
+    const struct check *check = run->own;
+    struct results *results = &self->reporter->results;
+    struct model_progress *progress = self->progress;
+    if (progress->entry == NULL)
+        progress->entry = results_add(results, run->name, MODEL_GROUP);
+
+    struct entry *entry = progress->entry;
+    if (entry == NULL)
+        return;
+
+    entry->place.position = TEST_SCENARIO_COUNT + SEARCH_MODEL + run->place.position;
+    entry->exit = run->result.verdict.exit;
+    entry->cause = run->result.cause;
+    entry->length_us = run->result.end_us;
+    entry->is_skipped = !can_explore(check) && !is_alone(self->request);
+    check_words_fill(check, results, entry);
+
+    if (entry->exit == EXIT_VIOLATED)
+        entry->repeat = repeat_command(self, check);
+    if (entry->is_skipped)
+        results_add_lines(results, &results->notes, text_temp(MODEL_GROUP ": %s", entry->reason));
+
+    results->total[TOTAL_MODEL_STATES] += (int64_t)check->stats.states - (int64_t)progress->states;
+    progress->states = check->stats.states;
+    reporter_take(self->reporter, entry, check->outcome == CHECK_VIOLATED ? run : NULL);
+    if (entry->exit == EXIT_VIOLATED && check->outcome != CHECK_VIOLATED)
+        keep_only_report(&self->reporter->keep, results);
+}
+
+/* The next turn has more states if this one had too few, and otherwise more nodes. */
+static void plan_next_turn(const struct model_search *self, const struct check *check) {
+    struct model_progress *progress = self->progress;
+    if (check->stats.limit == LIMIT_STATES && !is_alone(self->request) &&
+        progress->states_max < TURN_STATES_MOST &&
+        progress->states_max < self->request->model->limits.states_max)
+        progress->states_max *= TURN_GROWTH;
+    else
+        *progress = (struct model_progress){ .sizes_done = progress->sizes_done + 1 };
+
+    progress->is_over = !can_explore(check) || check_failed_property(check) != PROPERTY_COUNT;
+}
+
+static void take(struct campaign *campaign, struct campaign_run *run) {
+    const struct model_search *self = campaign->context;
+    const struct check *check = run->own;
+    struct results *results = &self->reporter->results;
+    if (run->result.err != ERR_NONE) {
+        reporter_take(self->reporter, run_entry_add(results, run, MODEL_GROUP), NULL);
+        self->progress->is_over = true;
+        return;
+    }
+
+    /* A turn that the time has cut short may have got less far than the one before. */
+    if (check->outcome != CHECK_STOPPED || is_alone(self->request) ||
+        check->stats.states > self->progress->states)
+        update_entry(self, run);
+
+    results->total[TOTAL_WAIVED] |= check->program.waived;
+    if (can_explore(check) && check->stats.states + check->program.runs > 0)
+        results_add_checked(results, &check->unjudged);
+    if (check->outcome == CHECK_HOLDS && is_alone(self->request))
+        check_words_note_gaps(check, results);
+    plan_next_turn(self, check);
+}
+
+void search_model(const struct test_request *request, struct model_progress *progress,
+                  struct reporter *reporter) {
+    struct results *results = &reporter->results;
+    const struct number_range nodes = search_model_nodes(request);
+    if (nodes.first > nodes.last) {
+        results_add_lines(results, &results->notes,
+                          text_temp(MODEL_GROUP ": it takes at most %d nodes", EXPLORE_NODES_MAX));
+        progress->is_over = true;
+        return;
+    }
+
+    struct model_search self = { request, progress, reporter };
+    struct campaign campaign = {
+        .context = &self,
+        .count = nodes.last - nodes.first + 1,
+        .own_bytes = sizeof(struct check),
+        .next = next,
+        .play = play,
+        .take = take,
+        .positions_begun = progress->sizes_done,
+    };
+    const struct campaign_limits limits = { .shard = request->limits.shard,
+                                            .deadline_us = request->limits.deadline_us,
+                                            .hides_progress = true };
+
+    if (is_alone(request) && request->settings->programs.stable)
+        results->total[TOTAL_REQUIRED] |= PROPERTY_BIT(L3);
+    if (progress->states_max == 0)
+        progress->states_max = TURN_STATES_LEAST;
+    campaign_play(&campaign, &limits);
+
+    progress->is_over |= campaign.ending != ENDING_COMPLETE;
+    if (is_alone(request) || campaign.ending == ENDING_ERROR)
+        results_add_campaign(results, &campaign);
+}
+
+void search_model_describe(const struct results *results, struct text *out) {
+    const char *before = "";
+    for (size_t i = 0; i < results->count; i++) {
+        const struct entry *entry = results->entry[i];
+        if (!text_equal(entry->group, MODEL_GROUP) || entry->exit != EXIT_HOLDS ||
+            entry->is_skipped)
+            continue;
+
+        text_addf(out, "%s%s", before, entry->reason);
+        before = "; ";
+    }
+}

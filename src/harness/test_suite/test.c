@@ -1,0 +1,156 @@
+/* The order goes by what finds most for its time.  A few seeds show what the program is like.
+ * One scenario follows at once, since its failure is the easiest to understand.  Random faults get
+ * about two thirds of the time.  The model checker finds other mistakes than they do, and most of
+ * those in its first seconds. */
+#include "harness/test_suite/test.h"
+
+#include "harness/test_suite/random_search.h"
+#include "harness/test_suite/scenario_search.h"
+#include "harness/test_suite/test_search.h"
+#include "harness/test_suite/search_clusters.h"
+#include "harness/test_suite/test_results.h"
+#include "harness/test_suite/search_model.h"
+#include "campaign/reporter.h"
+#include "campaign/results.h"
+#include "campaign/run.h"
+#include "core/base/text.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "report/command_line.h"
+#include "report/phrases.h"
+#include "runtime/io/interrupt.h"
+
+struct tester {
+    const struct test_request *request;
+    struct reporter reporter;
+
+    struct scenario_search scenarios;
+    struct random_search random;
+    struct model_progress model;
+};
+
+static bool may_try(const struct tester *self, enum test_search search) {
+    return test_has_search(self->request, search) && !test_is_over(&self->reporter.results);
+}
+
+static bool has_time(const struct tester *self) {
+    return !run_must_stop(&(struct run_spec){ .deadline_us = self->request->limits.deadline_us });
+}
+
+static void try_scenarios(struct tester *self, uint64_t count) {
+    if (may_try(self, SEARCH_SCENARIOS))
+        scenario_search_play(&self->scenarios, count);
+}
+
+/* These two return whether a further turn may be of use. */
+
+static bool try_seeds(struct tester *self) {
+    return may_try(self, SEARCH_RANDOM) && has_time(self) && random_search_play(&self->random);
+}
+
+static bool try_model(struct tester *self) {
+    struct results *results = &self->reporter.results;
+    if (!may_try(self, SEARCH_MODEL) || self->model.is_over)
+        return false;
+
+    if (self->random.gives_no_memory) {
+        results_add_lines(results, &results->notes, MODEL_GROUP ": report `memory`");
+        return false;
+    }
+
+    if (!has_time(self))
+        return false;
+
+    search_model(self->request, &self->model, &self->reporter);
+    return true;
+}
+
+static void take_turns(struct tester *self) {
+    if (test_has_search(self->request, SEARCH_RANDOM))
+        random_search_begin(&self->random);
+    else if (test_has_search(self->request, SEARCH_SCENARIOS))
+        random_search_only_profile(&self->random);
+
+    try_scenarios(self, 1);
+    (void)try_seeds(self);
+    bool has_states = try_model(self);
+    (void)try_seeds(self);
+    try_scenarios(self, TEST_SCENARIO_COUNT);
+
+    while (try_seeds(self))
+        (void)try_model(self);
+
+    while (has_states && !test_has_search(self->request, SEARCH_RANDOM))
+        has_states = try_model(self);
+
+    scenario_search_end(&self->scenarios);
+    if (test_has_search(self->request, SEARCH_RANDOM))
+        random_search_end(&self->random);
+}
+
+static void describe_subject(const struct trace_header *header, struct text *out) {
+    text_add(out, phrases_of(header).name);
+    if (header->subject->has_known_rules)
+        text_addf(out, ", quorum %s", quorum_table[header->elect.policy].name);
+    phrases_add_broken_rules(header, out);
+}
+
+/* Says what a program would have to report for the properties that were not checked. */
+static void name_missing_fields(struct results *results) {
+    static const char *const field[PROPERTY_COUNT] = {
+        [PROPERTY_S1] = "term",
+        [PROPERTY_S2] = "lease_ms",
+        [PROPERTY_S3] = "term",
+        [PROPERTY_S6] = "leader",
+    };
+
+    for (enum property i = 0; i < PROPERTY_COUNT; i++) {
+        const char **why = &results->unchecked[i];
+        if (field[i] != NULL && **why != '\0')
+            *why = results_copy(
+                results, text_temp("%s; if the election has one, report `%s`", *why, field[i]));
+    }
+}
+
+/* Notes what is under test, and what must have been checked for it to pass. */
+static void note_subject(const struct run_spec *spec, struct results *results) {
+    const struct trace_header *header = &spec->header;
+    struct text subject = text_local(COMMAND_LINE_BYTES);
+    describe_subject(header, &subject);
+
+    results->subject = results_copy(results, subject.data);
+    results->total[TOTAL_REQUIRED] = (int64_t)spec->required;
+
+    for (enum property property = PROPERTY_S1; property <= PROPERTY_S2; property++) {
+        if (property_applies(property, header->subject, header->elect.policy))
+            results->total[TOTAL_TWO_LEADERS] |= INT64_C(1) << property;
+    }
+}
+
+int test_play(const struct test_request *request, const struct reporter_request *output) {
+    struct tester self = {
+        .request = request,
+        .scenarios = { .request = request, .reporter = &self.reporter },
+        .random = { .request = request, .reporter = &self.reporter },
+    };
+
+    const int refusal = reporter_open(&self.reporter, &test_results, output);
+    if (refusal != EXIT_HOLDS)
+        return refusal;
+
+    signals_install();
+    note_subject(&request->spec, &self.reporter.results);
+    if (request->spec.header.subject->runs_in_real_time)
+        search_clusters(request, &self.reporter);
+    else
+        take_turns(&self);
+
+    if (request->spec.header.subject->runs_command &&
+        self.reporter.results.total[TOTAL_RANDOM_RUNS] > 0)
+        name_missing_fields(&self.reporter.results);
+
+    test_results_add_random(&self.reporter.results);
+    return reporter_close(&self.reporter);
+}

@@ -1,0 +1,113 @@
+/* Reads what is left of the machine.  Both versions of cgroups are understood, and the tightest
+ * limit of our own group and those above it counts. */
+#include "harness/worker_pool/machine.h"
+
+#include <stdbool.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/statvfs.h>
+
+#include "core/base/text.h"
+#include "runtime/threads/cpu_meter.h"
+#include "runtime/threads/sys.h"
+
+#define USABLE_FRACTION 0.75
+enum { FILE_BYTES = 4096 };
+
+/* Returns the number that follows `key` in a file, or -1 if there is none, as for "max". */
+static int64_t read_number(const char *folder, const char *name, const char *key) {
+    char text[FILE_BYTES], *end;
+    const char *at = sys_read_file(text_temp("%s/%s", folder, name), text, sizeof text)
+                         ? strstr(text, key)
+                         : NULL;
+    if (at == NULL)
+        return -1;
+
+    const int64_t number = strtoll(at + strlen(key), &end, 10);
+    return end > at + strlen(key) ? number : -1;
+}
+
+static void limit_cores(struct machine *self, int64_t quota_us, int64_t period_us) {
+    if (quota_us > 0 && period_us > 0 && (double)quota_us / (double)period_us < self->quota_cores)
+        self->quota_cores = (double)quota_us / (double)period_us;
+}
+
+/* What differs between the versions: the names of three files, and how the keys of another begin.
+ */
+struct memory_files {
+    const char *limit, *usage, *kills, *stat_prefix;
+};
+
+/* Cached files count as used, but the kernel gives them up when memory is needed. */
+static void limit_memory(struct machine *self, const char *group, struct memory_files files) {
+    const int64_t limit_bytes = read_number(group, files.limit, "");
+    if (limit_bytes < 0 || limit_bytes > MACHINE_UNLIMITED / 2)
+        return;
+
+    const int64_t cached_bytes =
+        read_number(group, "memory.stat", text_temp("\n%sinactive_file ", files.stat_prefix)) +
+        read_number(group, "memory.stat", text_temp("\n%sactive_file ", files.stat_prefix));
+    const int64_t free_bytes = limit_bytes - read_number(group, files.usage, "") + cached_bytes;
+    if (free_bytes < self->free_memory_bytes)
+        self->free_memory_bytes = free_bytes > 0 ? free_bytes : 0;
+
+    /* The groups further up also count the kills of other people's jobs. */
+    if (self->memory_kills < 0)
+        self->memory_kills = read_number(group, files.kills, "oom_kill ");
+}
+
+static void read_group(struct machine *self, const char *group) {
+    limit_cores(self, read_number(group, "cpu.max", ""), read_number(group, "cpu.max", " "));
+    limit_cores(self, read_number(group, "cpu.cfs_quota_us", ""),
+                read_number(group, "cpu.cfs_period_us", ""));
+
+    limit_memory(self, group,
+                 (struct memory_files){ "memory.max", "memory.current", "memory.events", "" });
+    limit_memory(self, group,
+                 (struct memory_files){ "memory.limit_in_bytes", "memory.usage_in_bytes",
+                                        "memory.oom_control", "total_" });
+}
+
+/* Reads the cgroup that follows `key` in the list of ours, and those above it, up to `root`. */
+static void read_groups(struct machine *self, const char *list, const char *key, const char *root) {
+    const char *group = strstr(list, key);
+    if (group == NULL)
+        return;
+
+    group += strlen(key);
+    for (int length = (int)strcspn(group, "\n"); length >= 0; length--) {
+        if (group[length] == '/' || (group[length] == '\n' && length > 1))
+            read_group(self, text_temp("%s%.*s", root, length, group));
+    }
+}
+
+struct machine machine_read(const char *folder) {
+    const struct core_totals cores = core_meter_read_cores();
+    const int64_t available_kib = read_number("/proc", "meminfo", "MemAvailable:");
+    struct machine self = {
+        .cores = cores.cores > 0 ? cores.cores : 1,
+        .free_memory_bytes = available_kib >= 0 ? available_kib * 1024 : MACHINE_UNLIMITED,
+        .free_disk_bytes = MACHINE_UNLIMITED,
+        .memory_kills = -1,
+    };
+    self.quota_cores = self.cores;
+
+    struct statvfs disk;
+    if (statvfs(folder, &disk) == 0 && disk.f_blocks > 0)
+        self.free_disk_bytes = (int64_t)(disk.f_bavail * disk.f_frsize);
+
+    char list[FILE_BYTES];
+    (void)sys_read_file("/proc/self/cgroup", list, sizeof list);
+    read_groups(&self, list, "0::", "/sys/fs/cgroup");
+    read_groups(&self, list, ":cpu,cpuacct:", "/sys/fs/cgroup/cpu");
+    read_groups(&self, list, ":cpu:", "/sys/fs/cgroup/cpu");
+    read_groups(&self, list, ":memory:", "/sys/fs/cgroup/memory");
+    return self;
+}
+
+bool machine_fits(const struct machine *self, struct resources total) {
+    return (double)total.millicores / 1000 <= USABLE_FRACTION * self->quota_cores &&
+           (double)(total.memory_mib * MIB_BYTES) <=
+               USABLE_FRACTION * (double)self->free_memory_bytes &&
+           (double)(total.disk_mib * MIB_BYTES) <= USABLE_FRACTION * (double)self->free_disk_bytes;
+}

@@ -1,0 +1,136 @@
+/* Threads take jobs from one queue, and put them into another when they have ended. */
+#include "harness/worker_pool/thread_executor.h"
+
+#include <errno.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "harness/worker_pool/machine.h"
+#include "campaign/campaign.h"
+#include "campaign/executor.h"
+#include "campaign/run.h"
+#include "core/base/error.h"
+#include "core/base/require.h"
+#include "runtime/threads/sys.h"
+
+/* Results are taken in order, so one long run must not leave the other threads without work. */
+enum { JOBS_PER_THREAD = 16 };
+
+struct thread_pool {
+    pthread_mutex_t lock; /* guards all up to `is_closing` */
+    pthread_cond_t has_waiting, has_ended;
+    struct job *waiting, *ended;
+    bool is_closing;
+
+    int borrowed; /* jobs that were added and not collected */
+    int count, count_max;
+    pthread_t thread[];
+};
+
+static void push(struct job **queue, struct job *job) {
+    while (*queue != NULL)
+        queue = &(*queue)->next_queued;
+
+    job->next_queued = NULL;
+    *queue = job;
+}
+
+static void put_job(struct thread_pool *self, struct job **queue, pthread_cond_t *filled,
+                    struct job *job) {
+    pthread_mutex_lock(&self->lock);
+    push(queue, job);
+    pthread_mutex_unlock(&self->lock);
+    pthread_cond_signal(filled);
+}
+
+/* Waits for the first job of a queue.  Returns NULL if the pool closes. */
+static struct job *take_job(struct thread_pool *self, struct job **queue, pthread_cond_t *filled) {
+    pthread_mutex_lock(&self->lock);
+    while (*queue == NULL && !self->is_closing)
+        pthread_cond_wait(filled, &self->lock);
+
+    struct job *job = *queue;
+    if (job != NULL)
+        *queue = job->next_queued;
+    pthread_mutex_unlock(&self->lock);
+    return job;
+}
+
+static void *work(void *pool) {
+    struct thread_pool *self = pool;
+
+    for (struct job *job; (job = take_job(self, &self->waiting, &self->has_waiting)) != NULL;) {
+        if (!run_must_stop(&job->run.spec))
+            job_play(job);
+        put_job(self, &self->ended, &self->has_ended, job);
+    }
+
+    return NULL;
+}
+
+static enum err open_threads(const struct campaign_limits *limits, void **out,
+                             struct err_info *info) {
+    const int count = limits->jobs > 0 ? limits->jobs : (int)machine_read(".").cores;
+    struct thread_pool *self = calloc(1, sizeof *self + (size_t)count * sizeof(pthread_t));
+    if (self == NULL)
+        return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+
+    ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
+    ENSURE(pthread_cond_init(&self->has_waiting, NULL) == 0);
+    ENSURE(pthread_cond_init(&self->has_ended, NULL) == 0);
+    self->count_max = count;
+    *out = self;
+    return ERR_NONE;
+}
+
+static void close_threads(void *pool) {
+    struct thread_pool *self = pool;
+
+    pthread_mutex_lock(&self->lock);
+    self->is_closing = true;
+    pthread_mutex_unlock(&self->lock);
+    pthread_cond_broadcast(&self->has_waiting);
+
+    for (int i = 0; i < self->count; i++)
+        ENSURE(pthread_join(self->thread[i], NULL) == 0);
+    free(self);
+}
+
+static enum err add(void *pool, struct job *job, struct err_info *info) {
+    struct thread_pool *self = pool;
+
+    if (self->count < self->count_max) {
+        if (!sys_thread(&self->thread[self->count], work, self))
+            return err_describe(info, ERR_NO_THREAD, "cannot start a job: %s; try fewer (--jobs)",
+                                strerror(errno));
+        self->count++;
+    }
+
+    self->borrowed++;
+    put_job(self, &self->waiting, &self->has_waiting, job);
+    return ERR_NONE;
+}
+
+static bool has_capacity(void *pool, const struct campaign *campaign, int jobs) {
+    const struct thread_pool *self = pool;
+
+    return jobs < self->count_max * (campaign->plans_late ? 1 : JOBS_PER_THREAD);
+}
+
+static struct job *collect(void *pool) {
+    struct thread_pool *self = pool;
+    if (self->borrowed == 0)
+        return NULL;
+
+    self->borrowed--;
+    return take_job(self, &self->ended, &self->has_ended);
+}
+
+const struct executor thread_executor = {
+    .open = open_threads,
+    .close = close_threads,
+    .add = add,
+    .has_capacity = has_capacity,
+    .collect = collect,
+};

@@ -1,0 +1,242 @@
+/* Both sides of a worker.
+ *
+ * A worker has a launcher of its own (program/launcher.h), whose guard removes the cluster and its
+ * folder however the worker ends.  And the kernel kills a worker whose parent has gone. */
+#include "harness/worker_pool/worker.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <stdatomic.h>
+#include <stddef.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "campaign/campaign.h"
+#include "campaign/executor.h"
+#include "campaign/run.h"
+#include "campaign/scratch.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "runtime/io/output.h"
+#include "runtime/program/launcher.h"
+#include "runtime/program/process.h"
+#include "runtime/session/programs.h"
+#include "runtime/threads/cpu_meter.h"
+#include "runtime/threads/sys.h"
+#include "runtime/threads/waiting.h"
+
+#ifdef __linux__
+#include <sys/prctl.h>
+#endif
+
+#define STOP_US (20 * US_PER_S) /* longer than io/interrupt.h gives it after a signal */
+
+struct worker_page {
+    const char *_Atomic phase; /* a literal, which has the same address in both processes */
+    atomic_bool is_urgent;
+    char wait[WAITING_BYTES]; /* only shown, so a torn reading does no harm */
+
+    /* These are read when the worker has ended. */
+    pid_t guard; /* of its launcher, until that is closed */
+    bool has_played;
+    struct campaign_run run;
+    max_align_t own[];
+};
+
+/* ---- in the worker ---- */
+
+static struct worker_page *own_page; /* NULL in the parent */
+
+static void set_phase(const char *name) {
+    own_page->phase = name;
+}
+
+static void show_wait(const char *what, bool is_urgent) {
+    if (!text_equal(own_page->wait, what))
+        text_copy(own_page->wait, sizeof own_page->wait, what);
+    own_page->is_urgent = is_urgent;
+}
+
+/* Our copy of the job has the same address as the parent's, so its pointers hold there, too. */
+static void play(struct job *job) {
+    job->run.spec.on_phase = set_phase;
+    job_play(job);
+    (void)fflush(stdout);
+
+    own_page->run = job->run;
+    memcpy(own_page->own, job->own, job->campaign->own_bytes);
+    own_page->has_played = true;
+}
+
+static _Noreturn void work(const struct worker *self, struct job *job, pid_t parent) {
+#ifdef __linux__
+    (void)prctl(PR_SET_PDEATHSIG, (long)SIGKILL, 0L, 0L, 0L);
+#endif
+    if (getppid() != parent || dup2(fileno(self->file[WORKER_OUTPUT]), STDOUT_FILENO) < 0 ||
+        dup2(fileno(self->file[WORKER_ERRORS]), STDERR_FILENO) < 0)
+        _exit(EXIT_ENVIRONMENT);
+
+    (void)setsid(); /* Ctrl-C goes to the parent alone, which then stops us */
+
+    own_page = self->page;
+    waiting_hand_over(show_wait);
+    core_meter_expect_neighbours();
+
+    /* If this fails, it fails again for the job, which tells why. */
+    struct err_info info;
+    launcher_disown(&programs_launcher);
+    if (programs_open(&info) == ERR_NONE)
+        own_page->guard = programs_launcher.guard;
+
+    play(job);
+
+    programs_close();
+    own_page->guard = 0;
+    _exit(EXIT_HOLDS);
+}
+
+/* ---- in the parent ---- */
+
+static FILE *open_memory_file(void) {
+#ifdef __linux__
+    int fd = memfd_create("ringleader", MFD_CLOEXEC);
+    FILE *file = fd >= 0 ? fdopen(fd, "w+") : NULL;
+    if (file == NULL)
+        sys_close(&fd);
+    return file;
+#else
+    return tmpfile();
+#endif
+}
+
+enum err worker_start(struct worker *self, struct job *job, struct err_info *info) {
+    self->page_bytes = sizeof *self->page + job->campaign->own_bytes;
+    self->page = sys_shared_memory(self->page_bytes);
+    if (self->page == NULL)
+        return err_describe(info, ERR_NO_MEMORY, "there is no memory for another run");
+
+    for (int i = 0; i < WORKER_FILES; i++) {
+        self->file[i] = open_memory_file();
+        if (self->file[i] == NULL)
+            return err_describe(info, ERR_NO_FD, "cannot open a file: %s", strerror(errno));
+    }
+
+    waiting_stop_thread();
+
+    /* The worker would write what is buffered a second time. */
+    (void)fflush(stdout);
+    const pid_t parent = getpid(), process = fork();
+    if (process < 0)
+        return err_describe(info, ERR_NO_THREAD, "cannot start a process: %s", strerror(errno));
+    if (process == 0)
+        work(self, job, parent);
+
+    self->process = process;
+    return ERR_NONE;
+}
+
+void worker_stop(struct worker *self) {
+    if (self->process == 0 || self->kill_us != 0)
+        return;
+
+    (void)kill(self->process, SIGTERM);
+    self->kill_us = clock_now_us() + STOP_US;
+}
+
+/* Returns the content of a file, which the caller frees, or NULL. */
+static char *read_text(FILE *file) {
+    struct stat status;
+    if (fstat(fileno(file), &status) != 0 || status.st_size == 0)
+        return NULL;
+
+    char *text = calloc((size_t)status.st_size + 1, 1);
+    if (text != NULL)
+        (void)!pread(fileno(file), text, (size_t)status.st_size, 0);
+    else
+        output_lacks_memory();
+    return text;
+}
+
+static void close_files(struct worker *self) {
+    for (int i = 0; i < WORKER_FILES && self->file[i] != NULL; i++) {
+        self->text[i] = read_text(self->file[i]);
+        (void)fclose(self->file[i]);
+        self->file[i] = NULL;
+    }
+}
+
+/* Reaps the child `pid` (0: none) if it has ended.  Returns true while it runs, but for at most
+ * PROCESS_EXIT_TIMEOUT_S after the worker was killed or ended. */
+static bool must_wait_for(const struct worker *self, pid_t pid, int *status) {
+    if (pid == 0 || waitpid(pid, status, WNOHANG) != 0)
+        return false;
+    return self->kill_us == 0 || clock_now_us() < self->kill_us + PROCESS_EXIT_TIMEOUT_S * US_PER_S;
+}
+
+bool worker_has_ended(struct worker *self) {
+    if (self->process != 0 && self->kill_us != 0 && clock_now_us() >= self->kill_us)
+        (void)kill(self->process, SIGKILL);
+    if (must_wait_for(self, self->process, &self->status))
+        return false;
+
+    /* The guard of a worker that has died is now our child, and cleans up. */
+    self->process = 0;
+    if (self->kill_us == 0)
+        self->kill_us = clock_now_us();
+    if (must_wait_for(self, self->page->guard, NULL))
+        return false;
+
+    self->page->guard = 0;
+    close_files(self);
+    return true;
+}
+
+void worker_free(struct worker *self) {
+    if (self->page != NULL) {
+        scratch_remove(&self->page->run.scratch);
+        (void)munmap(self->page, self->page_bytes);
+    }
+
+    close_files(self);
+    free(self->text[WORKER_OUTPUT]);
+    free(self->text[WORKER_ERRORS]);
+    *self = (struct worker){ 0 };
+}
+
+const char *worker_phase(const struct worker *self) {
+    return self->page->phase;
+}
+
+bool worker_describe_wait(const struct worker *self, struct text *out) {
+    char wait[WAITING_BYTES] = "";
+    memcpy(wait, self->page->wait, sizeof wait - 1);
+    text_addf(out, "%s", wait);
+    return self->page->is_urgent;
+}
+
+void worker_describe_death(const struct worker *self, struct text *out) {
+    if (!WIFSIGNALED(self->status))
+        text_addf(out, "its process ended with exit code %d", WEXITSTATUS(self->status));
+    else if (WTERMSIG(self->status) == SIGKILL)
+        text_add(out, "its process was killed, perhaps for lack of memory");
+    else
+        text_addf(out, "its process ended with signal %d", WTERMSIG(self->status));
+}
+
+void worker_deliver(struct worker *self, struct job *job) {
+    job->output = self->text[WORKER_OUTPUT];
+    job->errors = self->text[WORKER_ERRORS];
+    self->text[WORKER_OUTPUT] = self->text[WORKER_ERRORS] = NULL;
+    if (self->page == NULL || !self->page->has_played)
+        return;
+
+    job->has_result = true;
+    job->run = self->page->run;
+    memcpy(job->own, self->page->own, job->campaign->own_bytes);
+    self->page->run.scratch = (struct scratch){ 0 };
+}

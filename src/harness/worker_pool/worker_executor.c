@@ -1,0 +1,322 @@
+/* Runs each job once, in a worker.
+ *
+ * All jobs are in one list, in the order in which they start.  Each step of the pool collects a
+ * worker that has ended, or starts at most one. */
+#include "harness/worker_pool/worker_executor.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "harness/worker_pool/machine.h"
+#include "harness/worker_pool/worker.h"
+#include "campaign/campaign.h"
+#include "campaign/executor.h"
+#include "campaign/run.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/session/programs.h"
+#include "runtime/threads/sys.h"
+#include "runtime/threads/waiting.h"
+#include "systems/subject/trace/setup.h"
+
+#define STEP_NS (100 * NS_PER_MS)
+#define START_BURST_US (5 * US_PER_S) /* after this, a cluster that still starts mostly waits */
+#define MEMORY_FLOOR_BYTES (32 * MIB_BYTES)
+#define DISK_FLOOR_BYTES (4 * MIB_BYTES)
+enum {
+    CORES_PER_START = 2,  /* the nodes of a cluster load their programs at the same time */
+    JOBS_AHEAD_MAX = 512, /* each takes memory */
+    NAME_COLUMNS = 22,    /* in the progress */
+};
+
+struct pool_entry {
+    struct pool_entry *next;
+    struct job *job; /* borrowed; NULL once it is cancelled */
+    int priority;
+    int64_t started_us; /* TIME_NEVER while it is queued */
+    struct worker worker;
+};
+
+struct cluster_pool {
+    struct pool_entry *entries; /* owned */
+    int jobs;                   /* --jobs, or 0 */
+    struct machine machine;     /* before the first job */
+    bool is_interrupted;        /* by the campaign */
+    enum err err;               /* why no job can run any more */
+    struct err_info info;
+};
+
+/* ---- the list ---- */
+
+static bool is_queued(const struct pool_entry *entry) {
+    return entry->started_us == TIME_NEVER;
+}
+
+static bool is_running(const struct pool_entry *entry) {
+    return !is_queued(entry) && entry->job != NULL;
+}
+
+static struct pool_entry *first_queued(const struct cluster_pool *self) {
+    struct pool_entry *entry = self->entries;
+    while (entry != NULL && !is_queued(entry))
+        entry = entry->next;
+    return entry;
+}
+
+/* Includes the workers of cancelled jobs, which are still stopping. */
+static int count_workers(const struct cluster_pool *self) {
+    int count = 0;
+    for (const struct pool_entry *entry = self->entries; entry != NULL; entry = entry->next)
+        count += !is_queued(entry);
+    return count;
+}
+
+static void remove_entry(struct cluster_pool *self, struct pool_entry *entry) {
+    for (struct pool_entry **link = &self->entries; *link != NULL; link = &(*link)->next) {
+        if (*link == entry) {
+            *link = entry->next;
+            break;
+        }
+    }
+
+    worker_free(&entry->worker);
+    free(entry);
+}
+
+/* ---- progress ---- */
+
+static void warn_of_stuck_jobs(const struct cluster_pool *self) {
+    for (const struct pool_entry *entry = self->entries; entry != NULL; entry = entry->next) {
+        struct text wait = text_local(WAITING_BYTES);
+        if (is_running(entry) && worker_describe_wait(&entry->worker, &wait))
+            waiting_warn(wait.data);
+    }
+}
+
+static void describe_job(const struct pool_entry *entry, struct text *out) {
+    const char *phase = worker_phase(&entry->worker);
+    struct text wait = text_local(WAITING_BYTES);
+    (void)worker_describe_wait(&entry->worker, &wait);
+
+    text_addf(out, "%s", entry->job->run.name);
+    text_add_blanks(out, NAME_COLUMNS - text_columns(entry->job->run.name));
+    text_addf(out, " %3lld s  %s", (long long)((clock_now_us() - entry->started_us) / US_PER_S),
+              phase != NULL ? phase : "starting");
+    if (wait.length > 0)
+        text_addf(out, ": waiting for %s", wait.data);
+    text_add_char(out, '\n');
+}
+
+static void describe_jobs(void *pool, struct text *out) {
+    const struct cluster_pool *self = pool;
+    for (const struct pool_entry *entry = self->entries; entry != NULL; entry = entry->next) {
+        if (is_running(entry))
+            describe_job(entry, out);
+    }
+}
+
+/* ---- starting ---- */
+
+static bool is_interrupted(const struct cluster_pool *self) {
+    return self->is_interrupted || signals_pending() != 0;
+}
+
+static bool can_start(const struct cluster_pool *self, const struct job *job) {
+    struct resources total = header_cost(&job->run.spec.header);
+    int starting = 0;
+
+    for (const struct pool_entry *entry = self->entries; entry != NULL; entry = entry->next) {
+        if (!is_running(entry))
+            continue;
+
+        resources_add(&total, header_cost(&entry->job->run.spec.header), 1);
+        starting += worker_phase(&entry->worker) == NULL &&
+                    clock_now_us() < entry->started_us + START_BURST_US;
+    }
+
+    if (starting * CORES_PER_START >= self->machine.quota_cores)
+        return false;
+    if (self->jobs > 0)
+        return count_workers(self) < self->jobs;
+    return count_workers(self) == 0 || machine_fits(&self->machine, total);
+}
+
+/* If the system refuses another worker, the job waits for those that are running. */
+static void start(struct cluster_pool *self, struct pool_entry *entry) {
+    const enum err err = worker_start(&entry->worker, entry->job, &self->info);
+    if (err != ERR_NONE) {
+        worker_free(&entry->worker);
+        self->err = count_workers(self) == 0 ? err : ERR_NONE;
+        return;
+    }
+
+    entry->job->run.has_worker = true;
+    entry->started_us = clock_now_us();
+}
+
+/* ---- ending ---- */
+
+static void stop_workers(struct cluster_pool *self) {
+    for (struct pool_entry *entry = self->entries; entry != NULL; entry = entry->next)
+        worker_stop(&entry->worker);
+}
+
+/* A shortage is an unplanned fault in every cluster, so it voids all runs in progress. */
+static void check_resources(struct cluster_pool *self) {
+    const char *folder = programs_launcher.folder;
+    const struct machine now = machine_read(folder);
+    const int workers = count_workers(self);
+    const char *amount = workers > 1
+                             ? text_temp("for %d clusters at once (--jobs sets fewer)", workers)
+                             : "even for one cluster";
+
+    if (now.free_disk_bytes < DISK_FLOOR_BYTES)
+        self->err = err_describe(&self->info, ERR_WRITE,
+                                 "the disk of %.*s is too full %s; TMPDIR can name another folder",
+                                 (int)(strrchr(folder, '/') - folder), folder, amount);
+    else if (now.free_memory_bytes < MEMORY_FLOOR_BYTES ||
+             now.memory_kills > self->machine.memory_kills)
+        self->err =
+            err_describe(&self->info, ERR_NO_MEMORY, "there is too little memory %s", amount);
+
+    if (self->err != ERR_NONE)
+        stop_workers(self);
+}
+
+/* Makes the pool's error, or else the death of its worker, the result of a job. */
+static void set_error(const struct cluster_pool *self, const struct pool_entry *entry) {
+    struct job *job = entry->job;
+    job->has_result = true;
+    job->is_last = self->err != ERR_NONE;
+
+    struct err_info why;
+    struct text words = text_in(why.text, sizeof why.text);
+    text_addf(&words, "the run was not %s: ", is_queued(entry) ? "started" : "finished");
+    if (job->is_last)
+        text_add(&words, self->info.text);
+    else
+        worker_describe_death(&entry->worker, &words);
+
+    run_result_of_error(job->is_last ? self->err : ERR_NO_THREAD, &why, &job->run.result);
+}
+
+/* Frees an entry without a live worker.  Returns its job, or NULL if that was cancelled. */
+static struct job *finish(struct cluster_pool *self, struct pool_entry *entry) {
+    struct job *job = entry->job;
+    if (job != NULL && self->err == ERR_NONE)
+        worker_deliver(&entry->worker, job);
+    if (job != NULL && !job->has_result && !is_interrupted(self))
+        set_error(self, entry);
+
+    remove_entry(self, entry);
+    return job;
+}
+
+/* ---- the executor ---- */
+
+static void interrupt(void *pool) {
+    struct cluster_pool *self = pool;
+    self->is_interrupted = true;
+    stop_workers(self);
+}
+
+static struct job *collect(void *pool) {
+    struct cluster_pool *self = pool;
+
+    /* After a signal the workers have their own timeouts, and ours begins when they have gone. */
+    if (signals_pending() != 0)
+        signals_renew_grace(count_workers(self) > 0);
+    if (self->err == ERR_NONE)
+        check_resources(self);
+
+    for (struct pool_entry *entry = self->entries; entry != NULL; entry = entry->next) {
+        if (!is_queued(entry) && worker_has_ended(&entry->worker))
+            return finish(self, entry);
+    }
+
+    struct pool_entry *queued = first_queued(self);
+    if (queued != NULL && (self->err != ERR_NONE || is_interrupted(self)))
+        return finish(self, queued);
+    if (queued != NULL && can_start(self, queued->job))
+        start(self, queued);
+
+    warn_of_stuck_jobs(self);
+    (void)sys_poll(NULL, 0, STEP_NS);
+    return NULL;
+}
+
+static enum err open_pool(const struct campaign_limits *limits, void **out, struct err_info *info) {
+    const enum err err = programs_open(info);
+    if (err != ERR_NONE)
+        return err;
+
+    struct cluster_pool *self = calloc(1, sizeof *self);
+    if (self == NULL)
+        return err_describe(info, ERR_NO_MEMORY, "out of memory");
+
+    self->jobs = limits->jobs;
+    self->machine = machine_read(programs_launcher.folder);
+    *out = self;
+    return ERR_NONE;
+}
+
+/* The workers of cancelled jobs may still be taking their clusters down. */
+static void close_pool(void *pool) {
+    struct cluster_pool *self = pool;
+    while (self->entries != NULL) {
+        while (!worker_has_ended(&self->entries->worker)) {
+            signals_renew_grace(true);
+            (void)sys_poll(NULL, 0, STEP_NS);
+        }
+
+        remove_entry(self, self->entries);
+    }
+
+    signals_renew_grace(false);
+    free(self);
+}
+
+static enum err add(void *pool, struct job *job, struct err_info *info) {
+    struct cluster_pool *self = pool;
+    struct pool_entry *entry = malloc(sizeof *entry);
+    if (entry == NULL)
+        return err_describe(info, ERR_NO_MEMORY, "out of memory");
+
+    struct pool_entry **link = &self->entries;
+    while (*link != NULL && (*link)->priority >= job->run.priority)
+        link = &(*link)->next;
+
+    *entry = (struct pool_entry){ *link, job, job->run.priority, .started_us = TIME_NEVER };
+    *link = entry;
+    return ERR_NONE;
+}
+
+static bool has_capacity(void *pool, const struct campaign *campaign, int jobs) {
+    return jobs < JOBS_AHEAD_MAX && (!campaign->plans_late || first_queued(pool) == NULL);
+}
+
+static void cancel(void *pool, struct job *job) {
+    struct cluster_pool *self = pool;
+    struct pool_entry *entry = self->entries;
+    while (entry->job != job)
+        entry = entry->next;
+
+    entry->job = NULL;
+    if (is_queued(entry))
+        remove_entry(self, entry);
+    else
+        worker_stop(&entry->worker);
+}
+
+const struct executor worker_executor = {
+    .open = open_pool,
+    .close = close_pool,
+    .add = add,
+    .has_capacity = has_capacity,
+    .collect = collect,
+    .cancel = cancel,
+    .interrupt = interrupt,
+    .describe_jobs = describe_jobs,
+};

@@ -1,7 +1,0 @@
-/* The timeline of role changes, starts and stops. */
-#pragma once
-
-#include "logs/analyse/findings.h"
-
-/* Lists the changes in the chosen election.  Call it after leads_find(). */
-void changes_find(struct analysis *analysis);

@@ -1,7 +1,0 @@
-/* Which ids, addresses and names belong to the same node. */
-#pragma once
-
-#include "logs/analyse/findings.h"
-
-/* Sets `who` of the entries, and `shares_name` of the nodes. */
-void nodes_find(struct analysis *analysis);

@@ -1,7 +1,0 @@
-/* The known problems that the lines show. */
-#pragma once
-
-#include "logs/analyse/findings.h"
-
-/* Counts the lines of each problem. */
-void problems_find(struct analysis *analysis);

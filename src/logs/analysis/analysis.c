@@ -1,0 +1,74 @@
+/* The order of the steps from facts to findings. */
+#include "logs/analysis/analysis.h"
+
+#include <stdlib.h>
+
+#include "logs/analysis/changes.h"
+#include "logs/analysis/clocks.h"
+#include "logs/analysis/findings.h"
+#include "logs/analysis/groups.h"
+#include "logs/analysis/leadership.h"
+#include "logs/analysis/nodes.h"
+#include "logs/analysis/system.h"
+#include "logs/analysis/problems.h"
+#include "logs/analysis/writers.h"
+
+static enum err outcome(const struct analysis *self, struct err_info *info) {
+    if (self->lacks_memory)
+        return ERR_NO_MEMORY;
+    if (self->has_too_many_nodes)
+        return err_describe(info, ERR_USAGE,
+                            "these logs are of more than %d nodes; give those of one cluster, "
+                            "from the time in question",
+                            LOG_NODES_MAX);
+    return ERR_NONE;
+}
+
+static enum err take_steps(struct analysis *self, const struct analysis_options *options,
+                           struct err_info *info) {
+    enum err err = system_choose(self, options->system, info);
+    if (err != ERR_NONE)
+        return err;
+
+    writers_find(self);
+    err = outcome(self, info);
+    if (err != ERR_NONE)
+        return err;
+
+    nodes_find(self);
+    clocks_merge(self);
+    err = outcome(self, info);
+    if (err == ERR_NONE)
+        err = groups_choose(self, options->group, info);
+    if (err != ERR_NONE)
+        return err;
+
+    leads_find(self);
+    changes_find(self);
+    problems_find(self);
+    return outcome(self, info);
+}
+
+enum err analysis_new(struct analysis **out, const struct facts *facts,
+                      const struct analysis_options *options, struct err_info *info) {
+    *out = calloc(1, sizeof **out);
+    if (*out == NULL)
+        return ERR_NO_MEMORY;
+
+    (*out)->facts = facts;
+    (*out)->group = "";
+    return take_steps(*out, options, info);
+}
+
+void analysis_free(struct analysis *self) {
+    if (self == NULL)
+        return;
+
+    free(self->other_groups.data);
+    free(self->entries.data);
+    free(self->leads.data);
+    free(self->overlaps.data);
+    free(self->changes.data);
+    free(self->problems.data);
+    free(self);
+}

@@ -1,0 +1,7 @@
+/* The timeline of role changes, starts and stops. */
+#pragma once
+
+#include "logs/analysis/findings.h"
+
+/* Lists the changes in the chosen election.  Call it after leads_find(). */
+void changes_find(struct analysis *analysis);

@@ -1,0 +1,202 @@
+/* A name is a node's if its log is called so, if the node states it as its own, or if a line pairs
+ * it with another of its names. */
+#include "logs/analysis/nodes.h"
+
+#include <strings.h>
+
+#include "logs/analysis/name.h"
+
+enum {
+    ALIASES_MAX = 8 * LOG_NODES_MAX,
+    CACHED_NAMES = 251,
+};
+
+/* Where a name of a node comes from, the surest last. */
+enum alias_origin { OF_SENTINEL, OF_LABEL, OF_LINE };
+
+struct alias {
+    const char *name;
+    struct slice host;
+    uint8_t node;
+    enum alias_origin origin;
+};
+
+struct resolver {
+    struct analysis *analysis;
+    struct alias aliases[ALIASES_MAX];
+    int alias_count;
+    const char *endpoints[LOG_NODES_MAX]; /* the names of leaders and writers that have a port */
+    int endpoint_count;
+    struct cached_name {
+        const char *name;
+        uint8_t node;
+    } cache[CACHED_NAMES];
+};
+
+/* ---- looking a name up ----------------------------------------------------------------------- */
+
+static bool same_host(struct slice a, struct slice b) {
+    return a.length == b.length && a.length > 0 && strncasecmp(a.data, b.data, a.length) == 0;
+}
+
+/* "db" is short for db.example.org and for db_7f3a, but "10" is not short for 10.0.0.2. */
+static bool is_short_for(struct slice a, struct slice b) {
+    return a.length < b.length && (b.data[a.length] == '.' || b.data[a.length] == '_') &&
+           strspn(a.data, "0123456789.") < a.length && strncasecmp(a.data, b.data, a.length) == 0;
+}
+
+/* Do several nodes run on this host, on different ports? */
+static bool is_shared_host(const struct resolver *self, struct slice host) {
+    int count = 0;
+    for (int i = 0; i < self->endpoint_count; i++)
+        count += same_host(name_host(self->endpoints[i]), host);
+    return count > 1;
+}
+
+enum likeness { UNLIKE, SIMILAR_HOST, SAME_HOST, SAME_LABEL, SAME_NAME };
+
+static enum likeness likeness_of(const struct alias *alias, const char *name, struct slice host) {
+    if (strcasecmp(alias->name, name) == 0)
+        return alias->origin == OF_LABEL ? SAME_LABEL : SAME_NAME;
+    if (alias->origin == OF_SENTINEL) /* it may run on any host */
+        return UNLIKE;
+    if (same_host(alias->host, host))
+        return alias->origin == OF_LINE ? SAME_HOST : SIMILAR_HOST;
+    return is_short_for(alias->host, host) || is_short_for(host, alias->host) ? SIMILAR_HOST
+                                                                              : UNLIKE;
+}
+
+/* The node whose alias is most like the interned name.  NOBODY: it is unknown or ambiguous. */
+static uint8_t find_node(struct resolver *self, const char *name) {
+    struct cached_name *cached = &self->cache[(uintptr_t)name % CACHED_NAMES];
+    if (cached->name == name)
+        return cached->node;
+
+    const struct slice host = name_host(name);
+    uint8_t found = NOBODY;
+    enum likeness best = UNLIKE;
+    for (int i = 0; i < self->alias_count; i++) {
+        const struct alias *alias = &self->aliases[i];
+        const enum likeness likeness = likeness_of(alias, name, host);
+        if (likeness == UNLIKE || likeness < best)
+            continue;
+
+        found = likeness > best || found == alias->node ? alias->node : NOBODY;
+        best = likeness;
+    }
+
+    if (best <= SAME_HOST && is_shared_host(self, host))
+        found = NOBODY;
+    *cached = (struct cached_name){ name, found };
+    return found;
+}
+
+/* ---- what the lines state -------------------------------------------------------------------- */
+
+/* Returns whether the name is new to that node. */
+static bool add_alias(struct resolver *self, const char *name, uint8_t node,
+                      enum alias_origin origin) {
+    if (node == NOBODY || self->analysis->nodes[node].is_mixed || !name_is_specific(name) ||
+        self->alias_count == ALIASES_MAX)
+        return false;
+    for (int i = self->alias_count; i-- > 0;) {
+        const struct alias *alias = &self->aliases[i];
+        if (alias->name == name && alias->node == node && alias->origin == origin)
+            return false;
+    }
+
+    self->aliases[self->alias_count++] = (struct alias){ name, name_host(name), node, origin };
+    memset(self->cache, 0, sizeof self->cache);
+    return true;
+}
+
+static enum alias_origin origin_in(const struct log_entry *entry) {
+    return entry_by_sentinel(entry) ? OF_SENTINEL : OF_LINE;
+}
+
+static void add_endpoint(struct resolver *self, const char *name) {
+    for (int i = 0; i < self->endpoint_count; i++) {
+        if (self->endpoints[i] == name)
+            return;
+    }
+
+    const struct slice host = name_host(name);
+    if (host.data[host.length] == ':' && self->endpoint_count < LOG_NODES_MAX)
+        self->endpoints[self->endpoint_count++] = name;
+}
+
+static void add_own_names(struct resolver *self) {
+    const struct analysis *analysis = self->analysis;
+    for (uint8_t node = 0; node < analysis->node_count; node++)
+        (void)add_alias(self, analysis->nodes[node].name, node, OF_LABEL);
+
+    LIST_EACH (const struct log_entry, entry, &analysis->entries) {
+        const struct fact_names *names = &entry->fact->names;
+        if (entry->fact->rule->system != analysis->system)
+            continue;
+
+        (void)add_alias(self, entry->log->source, entry->node, OF_LABEL);
+        if (add_alias(self, names->me, entry->node, origin_in(entry)) && !entry_by_sentinel(entry))
+            add_endpoint(self, names->me);
+        if (entry_means(entry, MEANS_WHO_LEADS | MEANS_LEADING | MEANS(LOST)))
+            add_endpoint(self, names->who);
+    }
+}
+
+/* Applies the lines that give two names of one node, until nothing changes. */
+static void join_names(struct resolver *self) {
+    for (bool has_changed = true; has_changed;) {
+        has_changed = false;
+        LIST_EACH (const struct log_entry, entry, &self->analysis->entries) {
+            if (!entry_means(entry, MEANS(SAME)))
+                continue;
+
+            const struct fact_names *names = &entry->fact->names;
+            const uint8_t who = find_node(self, names->who), as = find_node(self, names->as);
+            if (who == NOBODY)
+                has_changed |= add_alias(self, names->who, as, origin_in(entry));
+            else if (as == NOBODY)
+                has_changed |= add_alias(self, names->as, who, origin_in(entry));
+        }
+    }
+}
+
+/* ---- the result ------------------------------------------------------------------------------ */
+
+static void resolve_entries(struct resolver *self) {
+    LIST_EACH (struct log_entry, entry, &self->analysis->entries) {
+        if (entry->node == NOBODY)
+            continue;
+
+        /* A node that follows itself leads.  One that merely repeats its name may be out of date.
+         */
+        entry->who = find_node(self, entry->fact->names.who);
+        if (entry->who == entry->node && !entry_by_sentinel(entry) &&
+            entry_means(entry, MEANS_WHO_LEADS)) {
+            const uint32_t both = MEANS(FOLLOWS) | MEANS(NAMES);
+            entry->means |= (entry->means & both) == both ? MEANS(LEADS) : 0;
+            entry->means &= ~MEANS_WHO_LEADS;
+        }
+    }
+}
+
+static void find_shared_names(const struct resolver *self) {
+    struct log_node *nodes = self->analysis->nodes;
+    for (const struct alias *a = self->aliases; a < self->aliases + self->alias_count; a++) {
+        for (const struct alias *b = self->aliases; b < a; b++) {
+            if (a->name == b->name && a->origin == OF_LINE && b->origin == OF_LINE &&
+                name_kind_of(a->name) != NAME_LOOPBACK) {
+                nodes[a->node].shares_name[b->node] = true;
+                nodes[b->node].shares_name[a->node] = true;
+            }
+        }
+    }
+}
+
+void nodes_find(struct analysis *analysis) {
+    struct resolver self = { .analysis = analysis };
+    add_own_names(&self);
+    join_names(&self);
+    resolve_entries(&self);
+    find_shared_names(&self);
+}

@@ -1,0 +1,231 @@
+/* A node is named by its file or folder, or by the host or container in the prefix of its lines.
+ * The content of a line never decides who wrote it. */
+#include "logs/analysis/writers.h"
+
+#include <stdlib.h>
+
+#include "core/base/text.h"
+#include "logs/analysis/name.h"
+
+enum { OWN_NAMES_MAX = 8 };
+
+/* ---- names ----------------------------------------------------------------------------------- */
+
+/* What the prefixes of all lines in the file of a log say. */
+struct file_hosts {
+    const char *host; /* one of them, or "" */
+    bool are_several;
+};
+
+static struct file_hosts hosts_beside(const struct facts *facts, const struct log *log) {
+    struct file_hosts hosts = { .host = log->source };
+    for (const struct log *other = facts->logs; other < facts->logs + facts->log_count; other++) {
+        if (other->file != log->file || other->source[0] == '\0')
+            continue;
+
+        hosts.are_several |= fact_names_differ(other->source, hosts.host);
+        hosts.host = other->source;
+    }
+
+    return hosts;
+}
+
+static bool has_one_stem(const struct facts *facts) {
+    for (size_t i = 1; i < facts->log_count; i++) {
+        if (facts->logs[i].stem != facts->logs->stem)
+            return false;
+    }
+
+    return true;
+}
+
+/* The host names a node if its file has several hosts, or if no name of a file tells nodes apart.
+ */
+static struct log_node node_of(const struct facts *facts, const struct log *log) {
+    const struct file_hosts hosts = hosts_beside(facts, log);
+    const bool is_stdin = text_equal(log->path, "stdin");
+    if (hosts.are_several && log->source[0] == '\0')
+        return (struct log_node){ .name = log->stem, .is_mixed = true };
+    if (hosts.are_several)
+        return (struct log_node){ .name = log->source };
+
+    const bool has_host = hosts.host[0] != '\0' && !text_equal(hosts.host, "localhost");
+    if (has_host && (is_stdin || has_one_stem(facts)))
+        return (struct log_node){ .name = hosts.host };
+    return (struct log_node){ .name = is_stdin ? "this-node" : log->stem };
+}
+
+static uint8_t find_or_add(struct analysis *self, struct log_node node) {
+    uint8_t index = 0;
+    while (index < self->node_count && !text_equal(self->nodes[index].name, node.name))
+        index++;
+    if (index == LOG_NODES_MAX) {
+        self->has_too_many_nodes = true;
+        return 0;
+    }
+
+    if (index == self->node_count)
+        self->nodes[self->node_count++] = node;
+    return index;
+}
+
+static void cover(struct log_node *node, const struct log *log) {
+    if (!log->has_time)
+        return;
+
+    const struct span before = node->has_time ? node->covered : log->covered;
+    node->has_time = true;
+    node->covered.from_us = time_min(before.from_us, log->covered.from_us);
+    node->covered.to_us = time_max(before.to_us, log->covered.to_us);
+}
+
+static void assign_nodes(struct analysis *self) {
+    const struct log *log = NULL;
+    uint8_t node = 0;
+    LIST_EACH (struct log_entry, entry, &self->entries) {
+        if (entry->node == NOBODY)
+            continue;
+
+        if (entry->log != log) {
+            log = entry->log;
+            node = find_or_add(self, node_of(self->facts, log));
+            cover(&self->nodes[node], log);
+        }
+
+        entry->node = node;
+        entry->writer = self->nodes[node].name;
+    }
+}
+
+/* ---- logs of several nodes ------------------------------------------------------------------- */
+
+static const char *own_name_in(const struct log_entry *entry) {
+    return entry->fact->names.me;
+}
+
+/* Can one process not have written both?  It may have another name in each election. */
+static bool contradict(const struct log_entry *a, const struct log_entry *b) {
+    const char *one = own_name_in(a), *other = own_name_in(b);
+    if (entry_by_sentinel(a) != entry_by_sentinel(b) || name_kind_of(one) != name_kind_of(other) ||
+        name_is_variant(one, other) || fact_names_differ(a->group, b->group))
+        return false;
+
+    const bool both_act = !rule_only_declares(a->fact->rule) && !rule_only_declares(b->fact->rule);
+    return both_act || a->fact->rule == b->fact->rule || name_is_of_series(one, other);
+}
+
+/* Has the writer of `old` come back with a new id or address?  Then it has started in between. */
+static bool is_renamed(const struct analysis *self, const struct log_entry *old,
+                       const struct log_entry *entry) {
+    const enum name_kind kind = name_kind_of(own_name_in(entry));
+    if ((kind != NAME_ID && kind != NAME_ADDRESS) || entry->at_us < old->at_us)
+        return false;
+
+    const struct log_entry *end = self->entries.data + self->entries.count;
+    for (const struct log_entry *other = old + 1;
+         other < end && other->log == old->log && other->at_us <= entry->at_us + ONE_EVENT_US;
+         other++) {
+        if (entry_means(other, MEANS(START)))
+            return true;
+    }
+
+    return false;
+}
+
+/* The latest line with each name that the writer of one log has given itself. */
+struct own_names {
+    const struct log_entry *lines[OWN_NAMES_MAX];
+    int count;
+};
+
+/* Notes the name in a line.  Returns false if an earlier line shows another node. */
+static bool add_own_name(const struct analysis *self, struct own_names *names,
+                         const struct log_entry *entry) {
+    int kept = 0;
+    for (int i = names->count == OWN_NAMES_MAX; i < names->count; i++) {
+        const struct log_entry *old = names->lines[i];
+        if (old->log != entry->log || own_name_in(old) == own_name_in(entry))
+            continue;
+
+        if (!contradict(old, entry))
+            names->lines[kept++] = old;
+        else if (!is_renamed(self, old, entry))
+            return false;
+    }
+
+    names->lines[kept] = entry;
+    names->count = kept + 1;
+    return true;
+}
+
+/* The lines of a mixed log get no writer, except for the name that a line itself states. */
+static void find_mixed_logs(struct analysis *self) {
+    struct own_names names = { 0 };
+    LIST_EACH (const struct log_entry, entry, &self->entries) {
+        if (entry->node != NOBODY && !self->nodes[entry->node].is_mixed &&
+            name_is_specific(own_name_in(entry)) && !add_own_name(self, &names, entry)) {
+            self->nodes[entry->node].is_mixed = true;
+            names.count = 0;
+        }
+    }
+
+    LIST_EACH (struct log_entry, entry, &self->entries) {
+        if (entry->node != NOBODY && self->nodes[entry->node].is_mixed)
+            entry->writer = name_is_specific(own_name_in(entry)) ? own_name_in(entry) : "some node";
+    }
+}
+
+/* ---- lines that come twice ------------------------------------------------------------------- */
+
+static int compare_content(const struct log_entry *a, const struct log_entry *b) {
+    if (a->node != b->node)
+        return compare(a->node, b->node);
+    if (a->at_us != b->at_us)
+        return compare(a->at_us, b->at_us);
+    return strcmp(a->fact->line.text, b->fact->line.text);
+}
+
+static int by_content(const void *left, const void *right) {
+    const struct log_entry *a = *(struct log_entry *const *)left,
+                           *b = *(struct log_entry *const *)right;
+    const int order = compare_content(a, b);
+    return order != 0 ? order : compare(a - b, 0);
+}
+
+/* Returns false if memory runs out. */
+static bool drop_copies(struct analysis *analysis) {
+    const size_t count = analysis->entries.count;
+    struct log_entry **sorted = malloc(count * sizeof(struct log_entry *));
+    if (sorted == NULL)
+        return false;
+
+    for (size_t i = 0; i < count; i++)
+        sorted[i] = &analysis->entries.data[i];
+    qsort(sorted, count, sizeof(struct log_entry *), by_content);
+
+    for (size_t i = 1, first = 0; i < count; i++) {
+        const struct log_entry *original = sorted[first];
+        struct log_entry *entry = sorted[i];
+        if (entry->node == NOBODY || !entry->fact->has_time ||
+            compare_content(original, entry) != 0)
+            first = i;
+        else if (entry->log != original->log ||
+                 entry->fact->steps_back != original->fact->steps_back)
+            entry->fact = NULL;
+    }
+
+    free(sorted);
+    analysis->entries.count = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (analysis->entries.data[i].fact != NULL)
+            analysis->entries.data[analysis->entries.count++] = analysis->entries.data[i];
+    }
+
+    return true;
+}
+
+void writers_find(struct analysis *analysis) {
+    assign_nodes(analysis);
+    analysis->lacks_memory |= !drop_copies(analysis);
+    find_mixed_logs(analysis);
+}

@@ -1,0 +1,16 @@
+/* What a reader has to know about the logs themselves. */
+#pragma once
+
+#include "logs/report/log_format.h"
+#include "report/document.h"
+
+/* "etcd: the logs of A, B and C, 2026-12-23, times in UTC" */
+struct log_phrase remarks_source(const struct wording *words);
+
+/* Adds what a reader must know before trusting the answer: a log of several nodes, and logs whose
+ * order is unknown. */
+void remarks_add_warnings(struct document *out, const struct wording *words);
+
+/* Adds the `limit` weightiest remarks: on missing parts, clocks, other elections and lines that
+ * were not read.  Returns how many there are. */
+size_t remarks_add(struct document *out, const struct wording *words, size_t limit);

@@ -1,0 +1,122 @@
+/* Tells from its first lines whether a file is one of our traces, which have a JSON object on each
+ * line, or something else, which may be a log. */
+#include "runtime/io/file_type.h"
+
+#include <string.h>
+#include <sys/stat.h>
+
+#include "core/base/error.h"
+#include "core/base/json.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "runtime/io/lines.h"
+
+/* Is it a line of a trace?  One that is torn is known by how it begins, if more than the common
+ * start is left; one that another program has reformatted is known by its keys. */
+static bool is_record(const char *line, size_t bytes) {
+    static const char *const begins[] = { TRACE_BEGIN, "{\"type\":\"event\",\"t_us\"",
+                                          "{\"type\":\"event\"}", "{\"type\":\"verdict\"" };
+    struct json_member member;
+    size_t wrong;
+    int event_keys = 0; /* an event has both "t_us" and "seq"; only a header has "timers_us" */
+    for (size_t i = 0; i < COUNT_OF(begins); i++) {
+        const size_t length = strlen(begins[i]) < bytes ? strlen(begins[i]) : bytes;
+        if (length > strlen("{\"type\":\"") && memcmp(line, begins[i], length) == 0)
+            return true;
+    }
+
+    if (!json_check(line, bytes, &wrong))
+        return false;
+
+    while (json_next(&line, &member)) {
+        if (json_string_is(member.name, "timers_us"))
+            return true;
+        event_keys += json_string_is(member.name, "t_us") || json_string_is(member.name, "seq");
+    }
+
+    return event_keys > 1;
+}
+
+/* Reads ahead until `unread` holds the first line that has more than a `{`, unless that is too long
+ * or the file has none.  No line may have been taken yet. */
+static enum err read_first_line(struct lines *self, struct err_info *info) {
+    enum err err = ERR_NONE;
+    bool ended = false, begun = false;
+    for (size_t at = 0; err == ERR_NONE && !ended && at <= self->bytes_max;) {
+        if (at == self->unread.end) {
+            err = lines_read_more(self, &ended, info);
+            continue;
+        }
+
+        const char c = self->unread.data[at++];
+        if (begun && c == '\n')
+            break;
+
+        begun |= c != '\n' && c != '\r' && c != '{';
+    }
+
+    return err;
+}
+
+/* A pipe may have brought only a line of progress so far. */
+static bool has_results(const char *text, size_t bytes) {
+    static const char progress[] = "ringleader: ";
+    if (bytes == 0 || is_record(text, bytes))
+        return false;
+
+    /* A JSON formatter may have put blanks or other members before the key. */
+    const char *mark = text[0] == '{' ? "\"" RESULTS_KEY "\":" : RESULTS_BEGIN;
+    return (bytes >= strlen(progress) && memcmp(text, progress, strlen(progress)) == 0) ||
+           memmem(text, bytes, mark, strlen(mark)) != NULL;
+}
+
+enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *out,
+                            struct err_info *info) {
+    enum err err = lines_open(file, path, TRACE_LINE_READ_BYTES, info);
+    if (err == ERR_NONE)
+        err = read_first_line(file, info);
+    *out = CONTENT_NOTHING;
+    if (err != ERR_NONE)
+        return err;
+
+    const char *at = file->unread.data, *end = at + file->unread.end;
+    /* Some editors begin a file with the three bytes of UTF-8's byte order mark. */
+    if (file->unread.end >= 3 && memcmp(at, BYTE_ORDER_MARK, 3) == 0)
+        at += 3;
+
+    if (has_results(at, (size_t)(end - at))) {
+        *out = CONTENT_RESULTS;
+        return ERR_NONE;
+    }
+
+    for (int lines = 0; at < end && lines < 2 && *out != CONTENT_TRACE;) {
+        const char *newline = memchr(at, '\n', (size_t)(end - at));
+        const size_t bytes = (size_t)((newline != NULL ? newline : end) - at);
+
+        /* An overlong line from a device or pipe may never end.  It is called a trace, because
+         * the trace reader refuses it.  In a regular file it may be a long hole at the start of
+         * a log. */
+        const bool endless = bytes > file->bytes_max && file->file_bytes == 0;
+
+        /* Count only lines that are not empty. */
+        lines += bytes > 1 || (bytes == 1 && *at != '\r');
+        if (lines > 0)
+            *out = endless || is_record(at, bytes) ? CONTENT_TRACE : CONTENT_OTHER;
+
+        at += bytes + (newline != NULL);
+    }
+
+    return ERR_NONE;
+}
+
+bool trace_or_logs_sniff(const char *path, enum content *out) {
+    struct stat about;
+    struct lines file;
+    *out = CONTENT_OTHER;
+    if (text_equal(path, "-") || (stat(path, &about) == 0 && !S_ISREG(about.st_mode)))
+        return true;
+
+    const enum err err = trace_or_logs_peek(&file, path, out, &(struct err_info){ "" });
+    lines_close(&file);
+    return err != ERR_NO_MEMORY;
+}

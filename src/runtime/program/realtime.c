@@ -1,0 +1,567 @@
+/* Programs in real time.  The cluster's housekeeper serves them all: it reads their lines, delivers
+ * what is due, and notices programs that are stuck.
+ *
+ * No program can hold up the others: each has a credit of lines, and the rest waits in its pipe.
+ * A program that never asks for a wake keeps its own time; it is stopped during a pause.
+ *
+ * A program is "ready" once it has answered `init` with `init_ok`.  Cluster time begins when all
+ * are ready.
+ */
+#include "runtime/program/realtime.h"
+
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <sys/ioctl.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/time.h"
+#include "core/network/node_kind.h"
+#include "core/network/network.h"
+#include "core/sim/sim.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "runtime/program/response.h"
+#include "runtime/program/startup_check.h"
+#include "runtime/program/host.h"
+#include "runtime/program/launcher.h"
+#include "runtime/program/node_protocol.h"
+#include "runtime/program/process.h"
+#include "runtime/threads/buffer.h"
+#include "runtime/threads/cluster.h"
+#include "runtime/threads/pacer.h"
+#include "runtime/threads/sys.h"
+
+#define DEAF_NS (5 * NS_PER_S)       /* to read its stdin; Maelstrom's clients wait as long */
+#define CLOSED_NS NS_PER_S           /* to exit once stdin is closed */
+#define TICK_NS (100 * NS_PER_MS)    /* well below PACER_GAP_NS */
+#define SILENCE_NS (500 * NS_PER_MS) /* between two checks for silence */
+#define REFILL_NS (10 * NS_PER_MS)
+#define SETTLED_NS (200 * NS_PER_MS) /* after init_ok: by then it has asked for a wake, if ever */
+#define SPEED_NOTE_NS (2 * NS_PER_S) /* after this we note that speed does not affect it */
+
+enum {
+    CREDIT = 64,           /* lines for each REFILL_NS */
+    FLOOD_REFILLS = 100,   /* with all credit used */
+    QUEUE_LAG_MAX = 16384, /* events not yet taken: then no credit is given */
+    LONG_CHUNKS_MAX = ANSWER_BYTES_MAX / PROGRAM_LINE_BYTES,
+};
+
+/* One life of a node's program. */
+struct live_node {
+    bool ready;          /* has answered `init` … */
+    int64_t ready_ns;    /* … at this real time */
+    int64_t deadline_ns; /* for that answer */
+    enum answer_end end; /* if it is not WHOLE, the program has failed and this life ends */
+    struct silence silence;
+    uint64_t consumed;   /* bytes of its stdin, at the last check */
+    struct answer early; /* lines from before time began … */
+    size_t early_at;     /* … and the next of them */
+    int lines;           /* of the answer that it owes */
+    int long_chunks;     /* of a line that is too long */
+    int credit;
+    int flooded; /* refills that found no credit left, less those that did */
+};
+
+struct live {
+    struct cluster base;
+    struct host host;
+    struct node_kind kind;
+    bool started; /* all are ready or have failed, and their lives have begun */
+    bool speed_noted;
+    int64_t refilled_ns, checked_ns;
+    struct live_node node[NODES_MAX];
+};
+
+/* Returns the engine that contains this ring. */
+static struct live *live_of(struct ring *ring) {
+    return (struct live *)((char *)ring - offsetof(struct live, host.sim.ring));
+}
+
+static bool has_failed(const struct live_node *node) {
+    return node->end != ANSWER_WHOLE;
+}
+
+/* ---- programs with their own clocks ------------------------------------------------- */
+
+/* Does a node keep its own time?  It does if it has not asked for a wake although it was ready
+ * SETTLED_NS before now_ns. */
+static bool has_own_clock(const struct live *self, uint8_t id, int64_t now_ns) {
+    const struct live_node *node = &self->node[id];
+    return self->base.ring->node[id].alive && !self->host.node[id].wakes && node->ready &&
+           now_ns - node->ready_ns > SETTLED_NS;
+}
+
+/* Returns those of the nodes in `among` that keep their own time. */
+static struct node_set own_clocks(struct ring *ring, struct node_set among) {
+    for (uint8_t id = 0; id < ring->config.nodes; id++) {
+        if (!has_own_clock(live_of(ring), id, sys_now_ns()))
+            among = set_without(among, id);
+    }
+    return among;
+}
+
+/* Stops the processes that must not run now, and lets the others go on.  Paused nodes are
+ * stopped, and during a pause so are those that keep their own time. */
+static void freeze(struct ring *ring) {
+    struct live *self = live_of(ring);
+    const bool paused = self->base.begun && self->base.pacer.paused;
+    for (uint8_t id = 0; id < ring->config.nodes; id++) {
+        process_freeze(&self->host.node[id].process,
+                       ring->node[id].paused || (paused && has_own_clock(self, id, sys_now_ns())));
+    }
+}
+
+/* ---- timeouts ----------------------------------------------------------------------- */
+
+/* May a node's next line be taken now?  Its lines wait while it is paused, while its disk
+ * writes, and when its credit is used up. */
+static bool may_speak(const struct live *self, uint8_t id) {
+    const struct ring *ring = self->base.ring;
+    return ring_runs(ring, id) && !ring->node[id].writes && self->node[id].credit > 0;
+}
+
+/* Marks a program as failed if it has not answered `init` by its deadline.  The wait begins anew
+ * while we keep it stopped.  At the start, the user is told if it takes longer than
+ * ANSWER_STEP_NS. */
+static void check_init(struct live *self, uint8_t id, int64_t now_ns) {
+    struct live_node *node = &self->node[id];
+    /* Before the start no node is alive yet, but all owe their answer. */
+    if (self->started && !self->base.ring->node[id].alive)
+        return;
+    if (has_failed(node) || node->ready)
+        return;
+    if (self->host.node[id].process.frozen)
+        node->deadline_ns = now_ns + ANSWER_INIT_NS;
+    /* The deadline was set ANSWER_INIT_NS ahead, so this tests that ANSWER_STEP_NS have passed
+     * without a line. */
+    if (!self->started && node->early.count == 0 &&
+        node->deadline_ns - now_ns <= ANSWER_INIT_NS - ANSWER_STEP_NS)
+        answer_note_slow_init(self->host.launcher);
+    if (now_ns >= node->deadline_ns)
+        node->end = ANSWER_UNREADY;
+}
+
+/* Marks a program as failed if it is silent for too long.  One that asks for wakes owes a
+ * `state` for each line, as in virtual time.  Others, perhaps written for Maelstrom, must at
+ * least read their stdin.  Silence does not count while we hold the program up. */
+static void check_silence(struct live *self, uint8_t id) {
+    struct live_node *node = &self->node[id];
+    const struct host_node *program = &self->host.node[id];
+    const uint64_t before = node->consumed;
+    int unread = 0;
+    /* FIONREAD tells how much of what we have written still lies in the pipe. */
+    if (program->process.in < 0 || ioctl(program->process.in, FIONREAD, &unread) != 0)
+        unread = 0;
+
+    node->consumed = program->process.written - (uint64_t)unread;
+    /* It owes a `state` if it asks for wakes, or if it has closed its stdout and so can never
+     * answer.  Any other is in debt only if input waits and it has read none since the last
+     * check. */
+    const bool owes = program->wakes || program->process.out < 0
+                          ? program->unanswered
+                          : unread > 0 && node->consumed == before;
+
+    struct pollfd fd = { .fd = program->process.out, .events = POLLIN };
+    (void)sys_poll(&fd, 1, 0); /* it may have written what we have not read yet */
+    if (!owes || !node->ready || has_failed(node) || program->process.frozen ||
+        !may_speak(self, id) || (fd.revents & POLLIN) != 0) {
+        node->silence.from_ns = 0;
+    } else if (node->silence.from_ns == 0) {
+        node->silence = (struct silence){ .from_ns = sys_real_ns() };
+    } else if (silence_is_too_long(&node->silence, &program->process,
+                                   program->wakes ? ANSWER_STEP_NS : DEAF_NS)) {
+        node->end = program->wakes ? ANSWER_SILENT : ANSWER_DEAF;
+    }
+}
+
+/* Returns whether a program that has failed or ended never started, and if so ends the run.  No
+ * `state` need end its first answer, so that lasts until it gets or writes another line. */
+static bool ends_unstarted(struct live *self, uint8_t id) {
+    const struct live_node *node = &self->node[id];
+    const struct host_node *program = &self->host.node[id];
+    struct cluster *base = &self->base;
+    if (base->ring->node[id].lives > 1 || program->has_reported || program->owes > 1 ||
+        program->lines > (uint32_t)node->early.count)
+        return false;
+
+    const enum answer_end end = program->process.pid == 0 ? ANSWER_ENDED : node->end;
+    if (base->failure == ERR_NONE)
+        base->failure = first_answer_check(&self->host.header, &program->process, &node->early, end,
+                                           &base->failure_info);
+
+    base->broken |= base->failure != ERR_NONE;
+    return base->failure != ERR_NONE;
+}
+
+/* Ends a node's life, and reports why if its program has failed or ended by itself. */
+static void finish(struct live *self, uint8_t id) {
+    const enum answer_end end = self->node[id].end;
+    const int64_t answer_ns = end == ANSWER_UNREADY ? ANSWER_INIT_NS : ANSWER_STEP_NS;
+    const int64_t timeout_ns = end == ANSWER_DEAF ? DEAF_NS : answer_ns;
+    struct host *host = &self->host;
+    if ((end == ANSWER_WHOLE || end == ANSWER_ENDED) && host->node[id].process.pid == 0) {
+        host_ended(host, id, NULL);
+        return;
+    }
+
+    if (end == ANSWER_UNREADY || end == ANSWER_SILENT || end == ANSWER_DEAF)
+        host_missed_limit(host, timeout_ns * self->base.pacer.permille / NS_PER_MS);
+
+    /* Without memory we may have lost its answer. */
+    if (end != ANSWER_WHOLE && !host->no_memory)
+        host_report_answer(host, id, end, timeout_ns);
+    host_missed_limit(host, 0);
+    host_kill(host, id);
+}
+
+/* ---- reading ------------------------------------------------------------------------ */
+
+/* Before time begins, reads a program's lines up to `init_ok` and keeps them for later.  The
+ * rest can wait in its pipe. */
+static void read_early(struct live *self, uint8_t id) {
+    struct live_node *node = &self->node[id];
+    for (int i = 0; i < CREDIT && !node->ready && !has_failed(node); i++) {
+        struct parsed_line parsed;
+        const char *line;
+        size_t length;
+
+        switch (process_read_line(&self->host.node[id].process, &line, &length)) {
+        case PROCESS_NOTHING:
+            return;
+        case PROCESS_ENDED:
+            node->end = ANSWER_ENDED;
+            return;
+        case PROCESS_LONG:
+            /* A chunk of an overlong line was thrown away; an endless one has to fail some time. */
+            if (++node->long_chunks == LONG_CHUNKS_MAX)
+                node->end = ANSWER_TOO_LONG;
+            break;
+        case PROCESS_LINE:
+            /* Mistakes are reported when read_one() handles the line. */
+            (void)program_parse(&self->host.header, line, length, &parsed, NULL);
+            node->ready = parsed.kind == PARSED_READY;
+            const enum answer_end end = answer_add(&node->early, line, length);
+            if (end == ANSWER_TOO_LONG)
+                node->end = end;
+            self->host.no_memory |= end == ANSWER_NO_MEMORY;
+            break;
+        }
+    }
+}
+
+/* Has every program answered `init`, or failed? */
+static bool all_ready(const struct live *self) {
+    for (uint8_t id = 0; id < self->host.header.elect.nodes; id++) {
+        if (!self->node[id].ready && !has_failed(&self->node[id]))
+            return false;
+    }
+    return true;
+}
+
+/* Handles a node's next line (first those kept from before time began), or the end of its
+ * program.  Returns false if there is nothing to handle now. */
+static bool read_one(struct live *self, uint8_t id) {
+    struct live_node *node = &self->node[id];
+    struct host_node *program = &self->host.node[id];
+    enum process_read got = PROCESS_LINE;
+    const char *line;
+    size_t length;
+    if (!may_speak(self, id))
+        return false;
+    /* A program that has failed is treated as ended, once its early lines are handled. */
+    if (!answer_next(&node->early, &node->early_at, &line, &length))
+        got =
+            has_failed(node) ? PROCESS_ENDED : process_read_line(&program->process, &line, &length);
+
+    switch (got) {
+    case PROCESS_NOTHING:
+        return false;
+    case PROCESS_ENDED:
+        if (ends_unstarted(self, id))
+            return false;
+        finish(self, id);
+        break;
+    case PROCESS_LONG:
+        /* A chunk is as much work as many lines. */
+        node->credit = 0;
+        host_report_answer(&self->host, id, ANSWER_LACKS, 0);
+        /* `skips` says that the overlong line has not ended yet. */
+        node->long_chunks = program->process.skips ? node->long_chunks + 1 : 0;
+        if (node->long_chunks == LONG_CHUNKS_MAX)
+            node->end = ANSWER_TOO_LONG;
+        break;
+    case PROCESS_LINE:
+        node->credit--;
+        node->silence.from_ns = 0;
+        /* Its lease counts from asked_local_us.  With its own clock it may speak unasked, so
+         * that is now. */
+        if (!program->wakes)
+            program->asked_local_us = ring_local_us(self->base.ring, id);
+        if (host_handle_line(&self->host, id, line, length) == PARSED_READY && !node->ready) {
+            node->ready = true;
+            node->ready_ns = sys_now_ns();
+        }
+        /* Only a program that asks for wakes must end its answers, so only its lines are
+         * counted. */
+        node->lines = program->unanswered && program->wakes ? node->lines + 1 : 0;
+        if (node->lines > PROGRAM_LINES_MAX)
+            node->end = ANSWER_TOO_LONG;
+        if (program->dies_midway)
+            finish(self, id);
+        break;
+    }
+
+    return true;
+}
+
+/* Takes a line from each node in turn, until none has both a line and credit. */
+static void read_all(struct live *self) {
+    for (bool any = true; any;) {
+        any = false;
+        for (uint8_t id = 0; id < self->host.header.elect.nodes; id++)
+            any |= read_one(self, id);
+    }
+}
+
+/* Renews a node's credit of lines, and reports a program that keeps using all of it.  This is
+ * also when its exit is noticed and its log is trimmed. */
+static void refill(struct live *self, uint8_t id) {
+    struct live_node *node = &self->node[id];
+    process_reap(&self->host.node[id].process);
+    process_trim_log(&self->host.node[id].process);
+    if (node->credit == 0)
+        node->flooded++;
+    else if (node->flooded > 0)
+        node->flooded--;
+
+    node->credit = CREDIT;
+    if (node->flooded >= FLOOD_REFILLS && ring_runs(self->base.ring, id))
+        host_report_mistake(&self->host, id, MISTAKE_FLOOD,
+                            " writes without a pause: its output is throttled");
+}
+
+/* Tells the task which pipes to watch.  Returns how long it may wait for them, in real
+ * nanoseconds: until the next timer or message is due, but at most TICK_NS. */
+static int64_t plan_wait(struct live *self, struct task *task) {
+    const struct pacer *pacer = &self->base.pacer;
+    const int64_t next_us = time_min(sim_next_us(&self->host.sim), pacer->limit_us);
+    /* The result is -1 if cluster time will not get there by itself, as in a pause. */
+    int64_t wait_ns = pacer_wait_ns(pacer, next_us, pacer->read_ns);
+    if (self->base.begun && next_us <= self->base.ring->now_us)
+        wait_ns = 0;
+    if (wait_ns < 0 || wait_ns > TICK_NS)
+        wait_ns = TICK_NS;
+
+    for (uint8_t id = 0; id < self->host.header.elect.nodes; id++) {
+        struct process *process = &self->host.node[id].process;
+        if (self->started ? may_speak(self, id) : !self->node[id].ready)
+            task_watch(task, process->out, POLLIN);
+        if (!process_flush(process))
+            task_watch(task, process->in, POLLOUT);
+        /* Its pipe is not watched without credit, so come back for the refill. */
+        if (self->node[id].credit == 0 && !pacer->paused)
+            wait_ns = time_min(wait_ns, REFILL_NS);
+
+        self->base.broken |= process->no_memory || self->host.no_memory;
+    }
+
+    return wait_ns;
+}
+
+/* Does one round of the housekeeper: renews credit and checks timeouts when that is due,
+ * delivers messages and wakes, and reads the programs' lines.  Returns how long to wait for the
+ * next round, in nanoseconds. */
+static int64_t work(struct task *task) {
+    struct live *self = (struct live *)task->cluster;
+    struct cluster *base = &self->base;
+    const int64_t now_ns = base->pacer.read_ns;
+    /* There is no new credit during a pause, or while the reader of the cluster's events lags. */
+    const bool refills = now_ns - self->refilled_ns >= REFILL_NS &&
+                         !(base->begun && base->pacer.paused) &&
+                         buffer_bytes(&base->queue) <= QUEUE_LAG_MAX * sizeof(struct event);
+    const bool checks = self->started && now_ns - self->checked_ns >= SILENCE_NS;
+    struct node_set own = SET_EMPTY;
+    if (refills)
+        self->refilled_ns = now_ns;
+    if (checks)
+        self->checked_ns = now_ns;
+
+    for (uint8_t id = 0; id < base->ring->config.nodes; id++) {
+        if (refills)
+            refill(self, id);
+        if (!self->started)
+            read_early(self, id);
+
+        check_init(self, id, now_ns);
+        if (checks)
+            check_silence(self, id);
+        /* With the earlier time, `own` gets only those that have been so for SPEED_NOTE_NS. */
+        if (has_own_clock(self, id, now_ns - SPEED_NOTE_NS))
+            own = set_with(own, id);
+    }
+
+    /* Deliver what is due, but queue only so many events in one hold of the lock. */
+    while (base->begun && base->step_events < CLUSTER_STEP_EVENTS &&
+           sim_step(&self->host.sim, base->ring->now_us, &base->sink))
+        continue;
+    /* Before the start, the bell wakes the cluster's owner, which then calls begin(). */
+    if (self->started)
+        read_all(self);
+    else if (all_ready(self))
+        cluster_ring_bell(base);
+
+    /* The user has changed the speed, which programs with their own clocks do not notice. */
+    if (base->begun && base->pacer.permille != 1000 && !self->speed_noted) {
+        /* The note goes into the trace once, and not for an empty set. */
+        self->speed_noted = !set_is_empty(own);
+        cluster_note_own_clocks(base, "speed", own);
+    }
+
+    freeze(base->ring);
+    return plan_wait(self, task);
+}
+
+/* ---- lives -------------------------------------------------------------------------- */
+
+/* Forgets a node's last life, and gives its program `init`. */
+static enum err init_program(struct live *self, uint8_t id, struct err_info *info) {
+    answer_free(&self->node[id].early);
+    self->node[id] = (struct live_node){ .deadline_ns = sys_now_ns() + ANSWER_INIT_NS };
+    return host_init_node(&self->host, id, info);
+}
+
+/* Begins all lives at time 0 if all programs are ready; the lines written so far then count.
+ * Returns false if the caller has to wait and try again. */
+static bool begin(struct ring *ring) {
+    struct live *self = live_of(ring);
+    if (!cluster_begin_step(&self->base))
+        return true; /* cluster_take() reports why */
+
+    for (uint8_t id = 0; id < ring->config.nodes; id++) {
+        if (has_failed(&self->node[id]) && ends_unstarted(self, id)) {
+            cluster_end_step(&self->base);
+            return true;
+        }
+    }
+
+    self->started = all_ready(self);
+
+    for (uint8_t id = 0; id < ring->config.nodes && self->started; id++) {
+        self->node[id].ready_ns = sys_now_ns();
+        ring_start(ring, id);
+    }
+
+    if (self->started)
+        read_all(self);
+    cluster_end_step(&self->base);
+    return self->started;
+}
+
+/* Kills these nodes.  Their processes are taken out of the host, so that we can wait for them to
+ * end without holding the lock. */
+static void kill_nodes(struct live *self, struct node_set who) {
+    /* A process without a launcher has never started, and process_close() ignores it. */
+    struct process killed[NODES_MAX] = { { .launcher = NULL } };
+    if (!cluster_begin_step(&self->base))
+        return;
+
+    for (uint8_t id = 0; id < NODES_MAX; id++) {
+        struct process *process = &self->host.node[id].process;
+        if (!set_has(who, id) || !self->base.ring->node[id].alive)
+            continue;
+
+        host_end_life(&self->host, id);
+        /* The negative pid stands for the program's whole process group. */
+        if (process->pid != 0)
+            (void)kill(-process->pid, SIGKILL);
+        killed[id] = *process;
+        /* The next life keeps the number of its folder, and so its files. */
+        *process = (struct process){
+            .launcher = killed[id].launcher, .folder = killed[id].folder, .in = -1, .out = -1
+        };
+    }
+
+    cluster_end_step(&self->base);
+    for (uint8_t id = 0; id < NODES_MAX; id++)
+        process_close(&killed[id]);
+}
+
+/* Starts a dead node again.  Starting a process is slow, so that is done without the lock, in a
+ * copy.  An error is left in ring->err. */
+static void revive(struct live *self, uint8_t id) {
+    struct ring *ring = self->base.ring;
+    if (!cluster_begin_step(&self->base))
+        return;
+
+    const bool alive = ring->node[id].alive;
+    struct process process = self->host.node[id].process;
+    cluster_end_step(&self->base);
+    if (alive)
+        return;
+
+    ring->err = host_prepare_disk(&self->host, id, &ring->info);
+    if (ring->err == ERR_NONE)
+        ring->err = process_start(&process, self->host.launcher, self->host.command, &ring->info);
+    if (ring->err != ERR_NONE || !cluster_begin_step(&self->base)) {
+        process_kill(&process);
+        return;
+    }
+
+    self->host.node[id].process = process;
+    ring->err = init_program(self, id, &ring->info);
+    ring_start(ring, id);
+    cluster_end_step(&self->base);
+}
+
+/* Carries out a command that kills or revives nodes.  A kill in the middle of an answer is left
+ * to read_one(). */
+static void change_lives(struct ring *ring, const struct command *command) {
+    if (command_kills(command->kind) && !command->mid_answer)
+        kill_nodes(live_of(ring), command->who);
+    for (uint8_t id = 0; id < ring->config.nodes && ring->err == ERR_NONE; id++) {
+        if (command->kind == COMMAND_REVIVE && set_has(command->who, id))
+            revive(live_of(ring), id);
+    }
+}
+
+/* Ends all programs, and frees what the engine owns. */
+static void close_programs(struct ring *ring) {
+    struct live *self = live_of(ring);
+    host_close(&self->host, CLOSED_NS);
+    for (uint8_t id = 0; id < NODES_MAX; id++)
+        answer_free(&self->node[id].early);
+}
+
+enum err live_open(const struct trace_header *header, const char *command,
+                   struct launcher *launcher, struct cluster **out, struct err_info *info) {
+    struct live *self = calloc(1, sizeof *self);
+    *out = NULL;
+    if (self == NULL)
+        return cluster_no_memory(info);
+
+    host_init(&self->host, header, command, launcher);
+    /* The ring calls these through its `kind`; the other callbacks stay those of host.c. */
+    self->kind = program_nodes;
+    self->kind.begin = begin;
+    self->kind.change_lives = change_lives;
+    self->kind.freeze = freeze;
+    self->kind.own_clocks = own_clocks;
+    self->kind.close = close_programs;
+    self->host.sim.ring.kind = &self->kind;
+
+    /* cluster_close() undoes any part of this: it calls close_programs() and frees *self. */
+    enum err err = cluster_init(&self->base, &self->host.sim.ring, info);
+    for (uint8_t id = 0; id < header->elect.nodes && err == ERR_NONE; id++)
+        err = init_program(self, id, info);
+    if (err == ERR_NONE)
+        err = task_start(&self->base.housekeeper, work, "the programs", info);
+    if (err == ERR_NONE)
+        *out = &self->base;
+    else
+        cluster_close(&self->base);
+
+    return err;
+}

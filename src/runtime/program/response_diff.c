@@ -1,0 +1,172 @@
+/* Descends into two lines of JSON for as long as one member explains why they differ. */
+#include "runtime/program/response_diff.h"
+
+#include <string.h>
+
+#include "core/base/json.h"
+#include "core/base/text.h"
+#include "runtime/program/response.h"
+
+enum { PATH_BYTES = 60, VALUE_BYTES = 40, CONTEXT_BYTES = 10, NAME_BYTES_MAX = 200 };
+
+/* A value as it is written, or a whole line. */
+struct span {
+    const char *at; /* NULL: it is missing */
+    size_t length;
+};
+
+struct pair {
+    struct span first, second;
+};
+
+static struct pair pair_of(const char *first, const char *second) {
+    return (struct pair){ { first, first != NULL ? json_length(first) : 0 },
+                          { second, second != NULL ? json_length(second) : 0 } };
+}
+
+static size_t common_bytes(struct pair pair) {
+    size_t count = 0;
+    while (count < pair.first.length && count < pair.second.length &&
+           pair.first.at[count] == pair.second.at[count])
+        count++;
+
+    return count;
+}
+
+static bool differs(struct pair pair) {
+    return pair.first.length != pair.second.length || common_bytes(pair) < pair.first.length;
+}
+
+static bool both_are(struct pair pair, enum json_type type) {
+    return pair.first.at != NULL && pair.second.at != NULL && json_type_of(pair.first.at) == type &&
+           json_type_of(pair.second.at) == type;
+}
+
+static struct pair members_of(struct pair objects, const char *name) {
+    return pair_of(json_find(objects.first.at, name), json_find(objects.second.at, name));
+}
+
+/* ---- descending: each narrows *pair to a part that differs, or returns false ---- */
+
+static bool enter_member(struct pair *pair, const char *name, struct text *path) {
+    const struct pair members = members_of(*pair, name);
+    if (!differs(members))
+        return false;
+
+    text_addf(path, "%s%s", path->length > 0 ? "." : "", name);
+    *pair = members;
+    return true;
+}
+
+static bool enter_any_of(struct pair *pair, const char *object, struct text *path) {
+    for (struct json_member member; json_next(&object, &member);) {
+        struct text name = text_local(NAME_BYTES_MAX);
+        json_string(member.name, &name);
+        if (enter_member(pair, name.data, path))
+            return true;
+    }
+
+    return false;
+}
+
+static bool enter_item(struct pair *pair, struct text *path) {
+    const char *first = pair->first.at, *second = pair->second.at;
+    for (int index = 0;; index++) {
+        struct json_member a, b;
+        const struct pair items = pair_of(json_next(&first, &a) ? a.value : NULL,
+                                          json_next(&second, &b) ? b.value : NULL);
+        if (differs(items)) {
+            text_addf(path, "[%d]", index);
+            *pair = items;
+            return true;
+        }
+
+        if (items.first.at == NULL)
+            return false;
+    }
+}
+
+static bool enter(struct pair *pair, struct text *path) {
+    if (both_are(*pair, JSON_OBJECT))
+        return enter_any_of(pair, pair->first.at, path) ||
+               enter_any_of(pair, pair->second.at, path);
+
+    return both_are(*pair, JSON_LIST) && enter_item(pair, path);
+}
+
+/* ---- words ---- */
+
+static void add_value(struct span value, size_t differs_at, struct text *out) {
+    if (value.at == NULL) {
+        text_add(out, "missing");
+        return;
+    }
+
+    const bool differs_late = value.length > VALUE_BYTES && differs_at > VALUE_BYTES / 2;
+    size_t from = differs_late ? differs_at - CONTEXT_BYTES : 0;
+    while (from > 0 && text_is_continuation(value.at[from]))
+        from--;
+
+    struct text part = text_local(VALUE_BYTES + 1);
+    text_add_n(&part, value.at + from, value.length - from);
+    text_addf(out, "%s%s%s", from > 0 ? "..." : "", part.data, part.cut ? "..." : "");
+}
+
+/* Returns the body of a line that is a message with a type, or NULL. */
+static const char *body_of(struct span line) {
+    size_t wrong;
+    if (line.at == NULL || !json_check(line.at, line.length, &wrong))
+        return NULL;
+
+    const char *body = json_find(line.at, "body");
+    const bool is_object = body != NULL && json_type_of(body) == JSON_OBJECT;
+    return is_object && json_find(body, "type") != NULL ? body : NULL;
+}
+
+/* Names what differs in two lines, and returns its values.  Another type explains all the rest, and
+ * so does another receiver. */
+static struct pair name_difference(struct pair lines, struct text *out) {
+    const struct pair bodies = pair_of(body_of(lines.first), body_of(lines.second));
+    if (!both_are(bodies, JSON_OBJECT)) {
+        text_add(out, "a line");
+        return lines;
+    }
+
+    const struct pair types = members_of(bodies, "type");
+    if (differs(types)) {
+        text_add(out, "`type` of a message");
+        return types;
+    }
+
+    struct text path = text_local(PATH_BYTES);
+    struct pair values = lines;
+    if (!enter_member(&values, "dest", &path) && differs(bodies))
+        values = bodies;
+    while (enter(&values, &path))
+        continue;
+
+    if (both_are(values, JSON_OBJECT))
+        text_add(out, path.length > 0 ? "the order in " : "the order of the fields");
+    if (path.length > 0)
+        text_addf(out, "`%s%s`", path.data, path.cut ? "..." : "");
+    text_add(out, " of its ");
+    add_value(types.first, 0, out);
+    return values;
+}
+
+static struct span line_at(const struct answer *answer, size_t at) {
+    struct span line = { NULL, 0 };
+    (void)answer_next(answer, &at, &line.at, &line.length);
+    return line;
+}
+
+void contrast_answers(const struct answer *first, const struct answer *second, struct text *out) {
+    const size_t at = answer_difference(first, second);
+    const struct pair values =
+        name_difference((struct pair){ line_at(first, at), line_at(second, at) }, out);
+
+    text_add(out, " was ");
+    add_value(values.first, common_bytes(values), out);
+    text_add(out, ", and ");
+    add_value(values.second, common_bytes(values), out);
+}

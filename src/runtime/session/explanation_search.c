@@ -1,0 +1,268 @@
+/* Finds in the history the events that explain another one, for the answer to "why?".
+ *
+ * A step is all that one node does at one instant in response to one cause, a message or a timer.
+ * The rules of the built-in election that matter here are: 1, a free node starts a pre-vote; 2, it
+ * handles a pre-vote; 4, its heartbeat returns with votes; 5, it sends a heartbeat and votes for
+ * itself; 6, it steps down when its lease is over.  Within a step, rule 6 comes first, then the
+ * message, then rule 5, then rule 1. */
+#include "runtime/session/explanation_search.h"
+
+#include "core/base/node.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/describe/explanation.h"
+#include "core/describe/explanation_event.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/subject.h"
+#include "runtime/session/history.h"
+
+enum { SEND_LOOKBACK = 65536 }; /* events searched for the sending of a message */
+
+/* Is this the node's own event, a message from it or to it, or an event about all nodes? */
+static bool concerns(const struct event *event, uint8_t node) {
+    const struct command *command = &event->command;
+    switch (event->kind) {
+    case EVENT_SEND:
+        return event->from == node;
+    case EVENT_DELIVER:
+        return event->to == node;
+    case EVENT_DROP:
+        return drop_table[event->reason].arrived ? event->node == node
+                                                 : event->from == node || event->to == node;
+    case EVENT_COMMAND:
+        /* A command that names neither nodes nor a link, such as a partition, is about all
+         * nodes. */
+        return (set_is_empty(command->who) && command->from == NODE_NONE) ||
+               set_has(command->who, node) || command->from == node || command->to == node;
+    default:
+        return event->node == node || (event_info_of(event)->traits & OF_RING) != 0;
+    }
+}
+
+/* Is the event worth stopping at, at this level of detail?  A met expectation changes nothing,
+ * and neither does following nobody or oneself.  The membership only follows a death or a
+ * revival, and matters only under the quorum policy that uses it. */
+static bool is_step(enum quorum_policy policy, const struct event *event, enum why_steps steps) {
+    const bool follows = event->leader < NODES_MAX && event->leader != event->node;
+    if (event->kind == EVENT_FOLLOW && !follows)
+        return steps == WHY_STEPS_EACH;
+    if (event->kind == EVENT_MEMBERSHIP)
+        return policy == QUORUM_ACTIVE && steps != WHY_STEPS_TURNS;
+
+    return event->kind != EVENT_EXPECT || !event->met || steps == WHY_STEPS_EACH;
+}
+
+size_t why_find(const struct history *history, size_t from, size_t end, uint8_t node,
+                enum history_direction direction, enum why_steps steps) {
+    struct event event;
+    static const unsigned wanted[] = {
+        [WHY_STEPS_TURNS] = HISTORY_TURNS,
+        [WHY_STEPS_NOTABLE] = HISTORY_NEWS,
+        [WHY_STEPS_EACH] = HISTORY_NEWS | HISTORY_ROUTINE,
+    };
+    const enum quorum_policy policy = history_newest(history)->header.elect.policy;
+
+    /* Backward, history_find() begins before `at`; forward it begins at `at`, so step past the last
+     * find. */
+    for (size_t at = from;; at += direction == HISTORY_FORWARD) {
+        at = history_find(history, wanted[steps], at, direction, &event);
+        if (at >= end)
+            return end;
+        if (is_step(policy, &event, steps) && (node == NODE_NONE || concerns(&event, node)))
+            return at;
+    }
+}
+
+/* Did the event happen at this node, rather than being a command or a verdict that names it? */
+static bool is_own(const struct event *event, uint8_t node) {
+    return event->node == node && event->kind != EVENT_COMMAND && event->kind != EVENT_VIOLATION &&
+           event->kind != EVENT_EXPECT;
+}
+
+size_t why_find_own(const struct history *history, size_t end, uint8_t node) {
+    /* To follow nobody or oneself is often just a part of another turn at the same instant, such as
+     * a change of role.  That turn says more, and is preferred. */
+    struct event event;
+    const enum quorum_policy policy = history_newest(history)->header.elect.policy;
+    size_t follow = end;
+    int64_t follow_us = 0;
+
+    for (size_t at = end;;) {
+        at = history_find(history, HISTORY_TURNS, at, HISTORY_BACKWARD, &event);
+        if (at >= end || (follow != end && event.t_us != follow_us))
+            return follow;
+        if (!is_own(&event, node))
+            continue;
+        if (is_step(policy, &event, WHY_STEPS_TURNS))
+            return at;
+
+        if (event.kind == EVENT_FOLLOW && follow == end) {
+            follow = at;
+            follow_us = event.t_us;
+        }
+    }
+}
+
+/* May this event come between the events of one step of the node?  Verdicts about them may, and
+ * so may the acknowledgement at another node, which in the model checker arrives at once. */
+static bool is_in_between(const struct event *event, uint8_t node) {
+    if (event->kind == EVENT_VIOLATION || event->kind == EVENT_EXPECT)
+        return true;
+    return event->message == MESSAGE_ACKNOWLEDGEMENT && event->node != node;
+}
+
+/* Searches backward for the event that began the step of `event`, which has this number.  Copies
+ * it into *cause and returns its number.  Returns `number` if there is none. */
+static size_t find_cause(const struct history *history, size_t number, const struct event *event,
+                         struct event *cause) {
+    if ((event_info_of(event)->traits & OF_STEP) == 0)
+        return number;
+
+    for (size_t at = number; at > history->first;) {
+        history_get(history, --at, cause);
+        if (cause->t_us != event->t_us)
+            break;
+        if (is_in_between(cause, event->node))
+            continue;
+        if (cause->node != event->node)
+            break;
+
+        /* After rule 5 or rule 1, the rest of the step is caused by that rule. */
+        if (cause->kind == EVENT_VOTE && cause->leader == cause->node)
+            break;
+
+        /* A step begins with a timer (a skip, a pre-vote, or the ALARM that wakes a program) or
+         * with a message other than an acknowledgement. */
+        if (cause->kind == EVENT_SKIP || cause->kind == EVENT_PRE_VOTE ||
+            cause->kind == EVENT_ALARM)
+            return at;
+        if (cause->kind == EVENT_DELIVER)
+            return cause->message != MESSAGE_ACKNOWLEDGEMENT ? at : number;
+    }
+
+    return number;
+}
+
+/* Searches forward for the result of a message that has arrived, or of a leader's voting for
+ * another: the first later event of the same step that gives a reason.  Returns true if it has
+ * copied one into *answer. */
+static bool find_answer(const struct history *history, size_t number, const struct event *event,
+                        struct event *answer) {
+    const bool role = event->kind == EVENT_ROLE && event->why == WHY_VOTED_FOR_ANOTHER;
+    if (!role && (event->kind != EVENT_DELIVER || event->message == MESSAGE_ACKNOWLEDGEMENT))
+        return false;
+
+    while (++number < history->count) {
+        history_get(history, number, answer);
+        const bool same = answer->message == event->message && answer->origin == event->origin;
+        if (is_in_between(answer, event->node))
+            continue;
+        if (answer->t_us != event->t_us || answer->node != event->node)
+            return false;
+
+        switch (answer->kind) {
+        case EVENT_VOTE:
+            return answer->leader != answer->node; /* a vote for itself is due to rule 5 */
+        case EVENT_LEASE:
+        case EVENT_RELEASE:
+            return true;
+        case EVENT_ROLE:
+            /* Only rules 2 and 4 change a role in response to a message. */
+            if (reason_table[answer->why].rule == 2 || reason_table[answer->why].rule == 4)
+                return true;
+            break;
+        case EVENT_SEND:
+            /* The node passes the message on. */
+            if (same)
+                return true;
+            break;
+        case EVENT_DROP:
+            /* UNANSWERED means that passing it on was given up, which is no response to its
+             * arrival. */
+            if (same && answer->id == event->id)
+                return answer->reason != DROP_UNANSWERED;
+            break;
+        case EVENT_PRE_VOTE:
+        case EVENT_SKIP:
+        case EVENT_DELIVER:
+            /* These begin another step. */
+            return false;
+        default:
+            break;
+        }
+    }
+
+    return false;
+}
+
+/* Searches backward from the number `before` for the SEND of the message that `about` is about;
+ * for a SKIP, that is the attempt which got no answer.  Returns true if it has copied one into
+ * *sent. */
+static bool find_sent(const struct history *history, size_t before, const struct event *about,
+                      struct event *sent) {
+    const bool skip = about->kind == EVENT_SKIP;
+    const size_t first =
+        before > history->first + SEND_LOOKBACK ? before - SEND_LOOKBACK : history->first;
+
+    for (size_t at = before; at > first;) {
+        if (history_get(history, --at, sent)->kind != EVENT_SEND)
+            continue;
+
+        /* An id of 0 identifies no message.  `skipped`, the neighbour that did not answer, shares
+         * its byte with `to`, so in a SEND it is the receiver. */
+        if (!skip && about->id != 0 && sent->id == about->id)
+            return true;
+        if (skip && sent->message != MESSAGE_ACKNOWLEDGEMENT && sent->from == about->node &&
+            sent->skipped == about->skipped)
+            return true;
+    }
+
+    return false;
+}
+
+/* Returns after how many events the state is the one in which the node decided on `event`.
+ * `number` and `cause` are the numbers of that event and of its cause.  It is the state before
+ * the cause, with two exceptions that include the next event: a leader that stepped down (rule
+ * 6) reads the message as a follower, and a node that starts a pre-vote after a resignation was
+ * freed by it. */
+static size_t state_before(const struct history *history, size_t cause, size_t number,
+                           const struct event *event) {
+    struct event first;
+
+    /* The next event must come before `event`, except for a DELIVER: that begins its own step, and
+     * the stepping down is recorded after it. */
+    const size_t end = event->kind == EVENT_DELIVER ? history->count : number;
+    if (cause + 1 >= end)
+        return cause;
+
+    history_get(history, cause + 1, &first);
+
+    /* To give up is to end one's own role: the lease is over or never came, or the node resigns. */
+    const bool stepped = first.kind == EVENT_ROLE && reason_gives_up(first.why);
+    const bool released = first.kind == EVENT_RELEASE && event->kind == EVENT_PRE_VOTE;
+    const bool same_step = first.node == event->node && first.t_us == event->t_us;
+    return same_step && (stepped || released) ? cause + 2 : cause;
+}
+
+void why_look(const struct history *history, struct moment *cursor, size_t number,
+              struct why *out) {
+    struct event event, cause, sent, answer;
+    struct why_case about = { .event = history_get(history, number, &event) };
+
+    const size_t at = find_cause(history, number, &event, &cause);
+    if (at != number)
+        about.cause = &cause;
+
+    /* The message in question is the event's own, or else that of its cause. */
+    const struct event *message =
+        event.kind == EVENT_DELIVER || event.kind == EVENT_DROP ? &event : about.cause;
+    if (message != NULL && find_sent(history, number, message, &sent))
+        about.sent = &sent;
+    if (find_answer(history, number, &event, &answer))
+        about.answer = &answer;
+
+    const size_t end = state_before(history, at, number, &event);
+    why_event(history_view(history, cursor, end)->state, &about, out);
+}

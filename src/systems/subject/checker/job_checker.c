@@ -1,0 +1,111 @@
+/* systems/subject/trace/jobs.c decides all; this makes violations of it. */
+#include "systems/subject/checker/job_checker.h"
+
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/checker/monitor.h"
+#include "core/checker/unchecked.h"
+#include "core/checker/violations.h"
+#include "core/trace/event.h"
+#include "core/trace/property.h"
+#include "core/trace/summary.h"
+#include "systems/subject/checker/shared_checker.h"
+#include "systems/subject/checker/properties.h"
+#include "systems/subject/trace/app_jobs.h"
+#include "systems/subject/trace/job_describe.h"
+#include "systems/subject/trace/jobs.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work_summary.h"
+
+enum { REPORTED_MAX = 20 }; /* further repeated jobs are only counted */
+
+void judge_repeated_jobs(struct monitor *monitor, const struct event *event,
+                         enum property property) {
+    const int64_t excess = system_state(&monitor->state)->jobs.repeated -
+                           system_setup(&monitor->header)->max_duplicate_jobs;
+    struct job_repeat repeat;
+    if (!job_is_repeated(event, &repeat) || excess <= 0 || excess > REPORTED_MAX)
+        return;
+
+    struct text detail = violations_add(&monitor->found, property, "%s", "");
+    job_repeat_describe(&repeat, &detail);
+}
+
+void judge_jobs_time(struct monitor *monitor, int64_t now_us) {
+    if (system_state(&monitor->state)->jobs.every_us == 0)
+        return;
+
+    const struct jobs jobs = jobs_at(&system_state(&monitor->state)->jobs, now_us);
+    uint32_t *reported = &system_monitor(monitor)->reported_skips;
+    for (const struct job_skip *skip = jobs.skip; skip < jobs.skip + jobs.skip_count; skip++) {
+        if (skip->failure <= *reported)
+            continue;
+
+        struct text detail =
+            violations_add_overdue(&monitor->found, skip->from_us, PROPERTY_J2, "%s", "");
+        job_skip_describe(skip, &detail);
+    }
+
+    *reported = jobs.failures > *reported ? jobs.failures : *reported;
+    (void)violations_is_overdue(&monitor->found, jobs_next_change_us(&jobs));
+}
+
+void judge_skipped_jobs(struct monitor *monitor, const struct event *event,
+                        enum property property) {
+    const struct app_jobs *jobs = &system_state(&monitor->state)->app.jobs;
+    int64_t *reported = &system_monitor(monitor)->reported_lost_jobs;
+    judge_jobs_time(monitor, event->t_us);
+    if (jobs->lost <= time_max(*reported, system_setup(&monitor->header)->max_lost_jobs))
+        return;
+
+    *reported = jobs->lost;
+    violations_add(&monitor->found, property, "%s job%s began and did not end, such as `%s`",
+                   short_count((uint64_t)jobs->lost).data, plural((uint64_t)jobs->lost),
+                   jobs->first_lost);
+}
+
+static bool has_finished_none(const struct monitor *monitor) {
+    const struct system_state *state = system_state(&monitor->state);
+    return state->work.groups.has_job && state->jobs.finished == 0;
+}
+
+int64_t judge_jobs_open_us(const struct monitor *monitor, int64_t asked_us) {
+    const struct jobs *jobs = &system_state(&monitor->state)->jobs;
+    return time_max(jobs_open_us(jobs, asked_us),
+                    has_finished_none(monitor) ? time_plus(asked_us, jobs->grace_us) : TIME_PAST);
+}
+
+void judge_jobs_unjudged(const struct monitor *monitor, struct unjudged *out) {
+    static const struct own_reason none_finished = {
+        .words = "no job was finished",
+        .forbids_pass = true,
+        .doubt = "no line has finished a job, so none could be seen to be repeated",
+    };
+
+    if (has_finished_none(monitor)) {
+        out->why[PROPERTY_J1] = UNJUDGED_OWN;
+        out->own = &none_finished;
+    }
+}
+
+bool judge_jobs_describe_breach(enum property property, const struct summary *summary,
+                                struct text *out) {
+    const struct job_examples *examples = summary_job_examples(summary);
+    const uint64_t count =
+        (uint64_t)(property == PROPERTY_J1 ? summary->app.duplicate_jobs : summary->app.lost_jobs);
+
+    if (summary->app.has_jobs && (property == PROPERTY_J1 || property == PROPERTY_J2))
+        text_addf(out, "your application %s %s job%s%s", property == PROPERTY_J1 ? "ended" : "lost",
+                  short_count(count).data, plural(count), property == PROPERTY_J1 ? " twice" : "");
+    else if (!summary->jobs.applies)
+        return false;
+    else if (property == PROPERTY_J1 && examples->repeat.times > 0)
+        job_repeat_describe(&examples->repeat, out);
+    else if (property == PROPERTY_J2 && examples->skip.count > 0)
+        job_skip_describe(&examples->skip, out);
+    else
+        return false;
+
+    return true;
+}

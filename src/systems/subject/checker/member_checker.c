@@ -1,0 +1,229 @@
+/* Decides which members have to be healthy at the end of a run, and by when. */
+#include "systems/subject/checker/member_checker.h"
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/checker/violations.h"
+#include "core/scenario/recovery.h"
+#include "core/trace/command.h"
+#include "core/trace/state.h"
+#include "core/trace/state_faults.h"
+#include "systems/subject/checker/shared_checker.h"
+#include "systems/subject/checker/properties.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/health.h"
+#include "systems/subject/trace/packet_rules.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+
+/* ---- which members ---- */
+
+static bool is_link_good(const struct state *state, uint8_t from, uint8_t to) {
+    enum { HARMLESS_PART_OF_P = 20 };
+    return state_is_reliable(state, from, to) &&
+           state->delay_us[from][to] <= state->elect.timers.vote_timeout_us / HARMLESS_PART_OF_P &&
+           !packet_rules_lie_between(&system_state(state)->packet_rules, from, to);
+}
+
+/* Returns those of `among` that have good links with the node in both directions. */
+static struct node_set connected_to(const struct state *state, uint8_t node,
+                                    struct node_set among) {
+    for (uint8_t peer = 0; peer < state->elect.nodes; peer++) {
+        if (peer != node && !(is_link_good(state, node, peer) && is_link_good(state, peer, node)))
+            among = set_without(among, peer);
+    }
+
+    return among;
+}
+
+/* Returns the leader and the nodes connected to it on which no fault remains.  Returns none unless
+ * there is a single leader, and they are a majority. */
+static struct node_set leaders_side(const struct monitor *monitor, int64_t now_us) {
+    const struct member_check *self = &system_monitor(monitor)->members;
+    const struct state *state = &monitor->state;
+    const struct node_set leaders = state_awake_leaders(state, now_us);
+    const struct node_set faulty = set_or(set_or(self->bad_disks, state->partly_paused),
+                                          set_and(state->partly_down, self->left_down));
+    const struct node_set intact = set_minus(state_awake(state), faulty);
+    if (state_leaders_conflict(state, leaders))
+        return SET_EMPTY;
+
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        const struct node_set side = connected_to(state, node, intact);
+        if (set_has(set_and(leaders, intact), node) && state_is_majority(state, side))
+            return side;
+    }
+
+    return SET_EMPTY;
+}
+
+/* A member may replicate through any other, so it needs good links with the whole side. */
+static struct node_set members_to_check(const struct monitor *monitor, struct node_set side,
+                                        int64_t now_us) {
+    const struct member_check *self = &system_monitor(monitor)->members;
+    const struct state *state = &monitor->state;
+    struct node_set found = set_and(side, self->who);
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        const bool is_retired =
+            set_has(self->retired, node) && recovery_unready_reason(state, node, now_us) != NULL;
+        if (is_retired || !set_equal(connected_to(state, node, side), side))
+            found = set_without(found, node);
+    }
+
+    return found;
+}
+
+/* An action can remove its target, or stop a node that works.  On any other node it is a repair. */
+static void on_action(struct member_check *self, const struct state *state,
+                      const struct command *command) {
+    self->retired = set_or(self->retired, command->target);
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        const bool works = recovery_unready_reason(state, node, state->now_us) == NULL &&
+                           !text_equal(state->node[node].role_name, "spare");
+        if (set_has(command->who, node))
+            self->retired =
+                works ? set_with(self->retired, node) : set_without(self->retired, node);
+    }
+}
+
+static void on_command(struct member_check *self, const struct state *state,
+                       const struct command *command) {
+    if (command->kind == COMMAND_DISK) {
+        self->bad_disks = command_is_repair(command) ? set_minus(self->bad_disks, command->who)
+                                                     : set_or(self->bad_disks, command->who);
+    } else if (command_ends_component(command)) {
+        self->left_down = set_or(self->left_down, command->who);
+    } else if (command->kind == COMMAND_REVIVE) {
+        self->left_down = set_minus(self->left_down, command->who);
+    } else if (action_of(command) != NULL && !text_equal(action_of(command), VERB_RESIGN)) {
+        on_action(self, state, command);
+    } else if (system_command_kind(command) == SYSTEM_COMMAND_CHECK_MEMBERS) {
+        self->stage = MEMBER_CHECK_NEEDS_LEADER;
+        self->who = command->who;
+        self->requested_us = state->now_us;
+    }
+}
+
+/* ---- the check ---- */
+
+/* Updates who is unhealthy.  Returns false if that cannot be known, for lack of a leader. */
+static bool update(struct monitor *monitor, int64_t now_us) {
+    struct member_check *self = &system_monitor(monitor)->members;
+    const struct node_set side = leaders_side(monitor, now_us);
+    if (set_is_empty(side))
+        return false;
+
+    if (self->stage == MEMBER_CHECK_NEEDS_LEADER)
+        self->from_us = now_us;
+    self->deadline_us =
+        time_plus(time_plus(self->from_us, state_deadline_us(&monitor->state)),
+                  health_backoff_extension_us(&monitor->state, &monitor->header, self->from_us));
+
+    self->unhealthy = health_unhealthy(&monitor->state, members_to_check(monitor, side, now_us),
+                                       self->requested_us, now_us);
+    self->stage = set_is_empty(self->unhealthy) ? MEMBER_CHECK_DECIDED : MEMBER_CHECK_WAITING;
+    return true;
+}
+
+void judge_members(struct monitor *monitor, const struct event *event, enum property property) {
+    struct member_check *self = &system_monitor(monitor)->members;
+    (void)property;
+    if (event->kind == EVENT_COMMAND)
+        on_command(self, &monitor->state, &event->command);
+    if (self->stage == MEMBER_CHECK_NEEDS_LEADER || self->stage == MEMBER_CHECK_WAITING)
+        (void)update(monitor, event->t_us);
+}
+
+static void describe_unhealthy(const struct monitor *monitor, struct text *out) {
+    const struct node_set unhealthy = system_monitor(monitor)->members.unhealthy;
+    for (uint8_t node = 0; node < monitor->state.elect.nodes; node++) {
+        if (!set_has(unhealthy, node))
+            continue;
+
+        text_add(out, node == set_first(unhealthy) ? "" : "; ");
+        health_describe(&monitor->state, node, monitor->state.now_us, out);
+    }
+}
+
+void judge_members_time(struct monitor *monitor, int64_t now_us) {
+    struct member_check *self = &system_monitor(monitor)->members;
+    const struct system_setup *setup = system_setup(&monitor->header);
+    if (self->stage != MEMBER_CHECK_WAITING)
+        return;
+
+    /* A revived follower that names no leader becomes ready without an event. */
+    const bool has_leader = update(monitor, time_min(now_us, self->deadline_us));
+    int64_t again_us = TIME_NEVER;
+    (void)recovery_is_ready(&monitor->state, self->unhealthy, now_us, &again_us);
+    (void)violations_is_overdue(&monitor->found, again_us);
+    if (self->stage != MEMBER_CHECK_WAITING ||
+        !violations_is_overdue(&monitor->found, self->deadline_us))
+        return;
+
+    if (!has_leader || (setup->is_failover_assumed && setup->given_patience_us == 0)) {
+        self->stage = MEMBER_CHECK_INCONCLUSIVE;
+        return;
+    }
+
+    struct text text =
+        violations_add_overdue(&monitor->found, self->deadline_us, PROPERTY_M1, "after %s, ",
+                               short_seconds(self->deadline_us - self->from_us).data);
+    describe_unhealthy(monitor, &text);
+    self->stage = MEMBER_CHECK_DECIDED;
+}
+
+struct timed_failure judge_members_span(const struct monitor *monitor) {
+    const struct member_check *self = &system_monitor(monitor)->members;
+    if (!set_is_empty(set_and(self->unhealthy, health_broken(&monitor->state, self->deadline_us))))
+        return TIMED_FAILURE_CERTAIN;
+    return judge_busy_missed(self->deadline_us - self->from_us, self->deadline_us, OVERDUE_UNSEEN);
+}
+
+/* ---- at the end of a run ---- */
+
+/* A run that has failed or given up does not wait for its members. */
+static bool decides_verdict(const struct monitor *monitor) {
+    return monitor->verdict.exit != EXIT_VIOLATED && monitor->gave_up[0] == '\0';
+}
+
+int64_t judge_members_open_us(const struct monitor *monitor) {
+    const struct member_check *self = &system_monitor(monitor)->members;
+    return self->stage == MEMBER_CHECK_WAITING && decides_verdict(monitor) ? self->deadline_us
+                                                                           : TIME_PAST;
+}
+
+static bool lacks_evidence(const struct monitor *monitor) {
+    const enum member_check_stage stage = system_monitor(monitor)->members.stage;
+    return (stage == MEMBER_CHECK_WAITING || stage == MEMBER_CHECK_INCONCLUSIVE) &&
+           decides_verdict(monitor);
+}
+
+void judge_members_unjudged(const struct monitor *monitor, struct unjudged *out) {
+    static const struct own_reason not_healthy = {
+        .words = "the run ended before all were healthy",
+        .forbids_pass = true,
+        .doubt = "a member was not healthy yet; --set patience=DUR sets the deadline",
+    };
+    if (!lacks_evidence(monitor) || (out->own != NULL && out->own->forbids_pass))
+        return;
+
+    /* There is room for one such reason, and this one decides the verdict. */
+    for (enum property i = 0; i < PROPERTY_COUNT; i++) {
+        if (out->why[i] == UNJUDGED_OWN)
+            out->why[i] = UNJUDGED_NOT;
+    }
+
+    out->why[PROPERTY_M1] = UNJUDGED_OWN;
+    out->own = &not_healthy;
+}
+
+bool judge_members_hint(const struct monitor *monitor, struct text *out) {
+    if (!lacks_evidence(monitor))
+        return false;
+
+    describe_unhealthy(monitor, out);
+    return true;
+}

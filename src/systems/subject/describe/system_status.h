@@ -1,0 +1,13 @@
+/* The status line and the node faults of a real system; see struct subject_tell. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/text.h"
+#include "core/describe/situation.h"
+#include "core/describe/explanation_lines.h"
+#include "core/trace/state.h"
+
+struct phrase system_situation(const struct state *state, int64_t now_us, struct synopsis *out);
+void system_node_faults(const struct state *state, uint8_t node, bool is_brief, struct text *out);

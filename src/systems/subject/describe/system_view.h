@@ -1,0 +1,14 @@
+/* What a real system or a service adds to a view. */
+#pragma once
+
+#include "core/describe/view.h"
+#include "core/trace/subject.h"
+#include "systems/subject/describe/log_lines.h"
+#include "systems/subject/describe/work_log.h"
+
+struct system_view {
+    struct work_log work;
+    struct log_lines logs;
+};
+OWN_FITS(struct system_view, struct view);
+#define system_view(view) OWN_DATA(struct system_view, view)

@@ -1,0 +1,170 @@
+/* Keeps the stretches of work, the overlaps and the gaps that systems/subject/trace/work.c finds.
+ * The latest of each kind still grows, so it is written again and again until another takes its
+ * place. */
+#include "systems/subject/describe/work_log.h"
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/work.h"
+
+/* ---- taking events ---- */
+
+static bool is_same(const struct work_span *a, const struct work_span *b) {
+    if (a->kind != b->kind || a->lock != b->lock)
+        return false;
+    if (a->kind == SPAN_OVERLAP)
+        return a->number == b->number;
+    return a->from_us == b->from_us && set_equal(a->nodes, b->nodes);
+}
+
+/* Adds a span, or brings it up to date.  In a full log it replaces the one that ended first. */
+static void keep(struct work_log *self, struct work_span span) {
+    struct work_span *oldest = self->span;
+    for (struct work_span *known = self->span; known < self->span + self->count; known++) {
+        if (is_same(known, &span)) {
+            *known = span;
+            return;
+        }
+
+        if (known->until_us < oldest->until_us)
+            oldest = known;
+    }
+
+    if (self->count < WORK_LOG_SPANS_MAX) {
+        self->span[self->count++] = span;
+        return;
+    }
+
+    self->forgotten_us = time_max(self->forgotten_us, oldest->until_us);
+    *oldest = span;
+}
+
+static struct work_span span_of_work(uint8_t lock, uint8_t node, int64_t from_us,
+                                     int64_t until_us) {
+    return (struct work_span){ from_us, until_us, .nodes = set_of(node), .kind = SPAN_WORK,
+                               .lock = lock };
+}
+
+static struct work_span span_of_overlap(const struct work_overlap *overlap) {
+    return (struct work_span){
+        .from_us = overlap->from_us,
+        .until_us = overlap->until_us,
+        .number = overlap->number,
+        .nodes = overlap->nodes,
+        .kind = SPAN_OVERLAP,
+        .lock = overlap->lock,
+        .slow_holder = overlap->is_slow ? overlap->old_holder : NODE_NONE,
+    };
+}
+
+/* Keeps what an event has changed under one lock, which may be new. */
+static void keep_lock(struct work_log *self, const struct work *before, const struct work *after,
+                      uint8_t number) {
+    const struct work_lock *old = &before->lock[number], *lock = &after->lock[number];
+    const bool is_new = number >= before->lock_count;
+    const struct node_set believed =
+        before->is_belief && !is_new ? work_workers(before, number, old->clock_us) : SET_EMPTY;
+
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        const struct work_stretch *stretch = &lock->stretch[node];
+        const bool has_grown = is_new || stretch->last_us != old->stretch[node].last_us;
+        if (set_has(believed, node))
+            keep(self, span_of_work(number, node, old->stretch[node].first_us, lock->clock_us));
+        else if (has_grown && stretch->last_us != TIME_PAST)
+            keep(self, span_of_work(number, node, stretch->first_us, stretch->last_us));
+    }
+
+    if (lock->overlap.number != 0 && lock->overlap.until_us > self->forgotten_us)
+        keep(self, span_of_overlap(&lock->overlap));
+    if (lock->downtime_us > old->downtime_us)
+        keep(self,
+             (struct work_span){ lock->last.from_us, lock->last.from_us + lock->last.length_us,
+                                 .kind = SPAN_GAP, .lock = number });
+}
+
+void work_log_event(struct work_log *self, const struct work *before, const struct event *event) {
+    const enum event_kind kind = event->kind;
+    const bool matters = system_event_kind(event) == SYSTEM_EVENT_WORK ||
+                         system_event_kind(event) == SYSTEM_EVENT_EXIT || kind == EVENT_STOP ||
+                         kind == EVENT_PAUSE || kind == EVENT_RESUME;
+    if (!matters || event->node >= NODES_MAX)
+        return;
+
+    if (system_event_kind(event) == SYSTEM_EVENT_WORK)
+        text_copy(self->last_line[event->node], EVENT_TEXT_BYTES, event->own_text);
+    if (system_event_kind(event) == SYSTEM_EVENT_EXIT) {
+        text_copy(self->last_words[event->node], EVENT_TEXT_BYTES, event->own_text);
+        self->exit_status[event->node] = system_event(event)->exit_status;
+    }
+
+    struct work after = *before;
+    work_event(&after, event);
+    for (uint8_t lock = 0; lock < after.lock_count; lock++)
+        keep_lock(self, before, &after, lock);
+}
+
+/* ---- questions ---- */
+
+/* What is asked about, and what the spans so far have shown.  The masks have a bit for each lock.
+ */
+struct question {
+    uint8_t node;
+    int64_t from_us, until_us;
+    unsigned works, overlaps, gaps;
+};
+
+static void consider(struct question *self, struct work_span span) {
+    const unsigned lock = 1u << span.lock;
+    if (span.until_us < self->from_us || span.from_us >= self->until_us)
+        return;
+
+    if (span.kind == SPAN_GAP)
+        self->gaps |= lock;
+    if (!set_has(span.nodes, self->node))
+        return;
+
+    if (span.kind == SPAN_OVERLAP)
+        self->overlaps |= lock;
+    if (span.kind == SPAN_WORK || span.slow_holder == self->node)
+        self->works |= lock;
+}
+
+/* With --begins, work and overlaps go on without events. */
+static void consider_beliefs(struct question *self, const struct work *work, int64_t now_us) {
+    for (uint8_t lock = 0; lock < work->lock_count; lock++) {
+        const struct work_overlap overlap = work_overlap_at(work, lock, now_us);
+        if (overlap.number != 0)
+            consider(self, span_of_overlap(&overlap));
+        if (set_has(work_workers(work, lock, now_us), self->node))
+            consider(self, span_of_work(lock, self->node,
+                                        work->lock[lock].stretch[self->node].first_us, now_us));
+    }
+}
+
+enum work_mark work_log_mark(const struct work_log *self, const struct work *work, uint8_t node,
+                             int64_t from_us, int64_t until_us, int64_t now_us) {
+    struct question question = { .node = node, .from_us = from_us, .until_us = until_us };
+    const struct work_cost cost = work_cost(work, now_us);
+    for (int i = 0; i < self->count; i++)
+        consider(&question, self->span[i]);
+    if (work->is_belief)
+        consider_beliefs(&question, work, now_us);
+
+    if ((question.works & question.overlaps) != 0)
+        return WORK_MARK_OVERLAP;
+    if (question.works != 0)
+        return WORK_MARK_WORKS;
+    if (from_us > now_us - WORK_LAG_US || from_us < self->forgotten_us)
+        return WORK_MARK_UNKNOWN;
+    if (question.gaps != 0 || (cost.is_down && until_us > cost.last.from_us))
+        return WORK_MARK_DOWNTIME;
+
+    const bool is_open = from_us > work->copy[node].worked_us &&
+                         set_has(work_all_workers(work, now_us - WORK_LAG_US), node);
+    if (is_open)
+        return now_us - work->copy[node].worked_us > US_PER_S ? WORK_MARK_OPEN : WORK_MARK_UNKNOWN;
+    return WORK_MARK_IDLE;
+}

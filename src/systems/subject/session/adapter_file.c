@@ -1,0 +1,581 @@
+/* Finds, reads and calls the file of a real system or of a store. */
+#include "systems/subject/session/adapter_file.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "core/trace/node_names.h"
+#include "runtime/io/builtin.h"
+#include "runtime/io/print.h"
+#include "runtime/program/launcher.h"
+#include "runtime/program/process.h"
+#include "runtime/program/redact.h"
+#include "runtime/session/programs.h"
+#include "runtime/threads/sys.h"
+#include "runtime/threads/waiting.h"
+#include "systems/adapters.h"
+#include "systems/node/scoped_options.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/session/config_files.h"
+#include "systems/subject/session/text_cache.h"
+#include "runtime/threads/buffer.h"
+#include "systems/subject/session/systems.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/configuration.h"
+#include "systems/system.h"
+
+#define ANSWER_NS (60 * NS_PER_S) /* the timeout of a verb that runs outside the sandboxes */
+#define PYTHON_FOLDER "python"    /* in package_folder() */
+enum { SCRIPT_HEAD_BYTES = 2048, IMPORTS_BYTES = 16384, ANSWER_BYTES_MAX = 4 << 20 };
+
+/* ---- the file --------------------------------------------------------------------------- */
+
+bool system_file_next_value(const char **at, const char *key, struct text *out) {
+    const char *begin = text_temp("\n# %s: ", key), *line = strstr(*at, begin);
+    if (line == NULL)
+        return false;
+
+    const char *value = line + strlen(begin);
+    *at = value + strcspn(value, "\r\n");
+    text_add_n(out, value, (size_t)(*at - value));
+    return true;
+}
+
+struct head_value system_file_value(const struct system_file *file, const char *key) {
+    struct head_value value;
+    struct text text = text_in(value.data, sizeof value.data);
+    const char *at = file->head;
+    (void)system_file_next_value(&at, key, &text);
+    return value;
+}
+
+void system_file_warn_of_keys(const struct system_file *file) {
+    /* This cannot be an error, because it may be just a comment. */
+    static const char *const keys[] = {
+        "install",        "nodes",           "minimum-nodes",    "voters",
+        "failover",       "overlap",         "timeouts",         "client",
+        "ports",          "store-nodes",     "variables",        "cluster-variables",
+        "actions",        "manager",         "server",           "once",
+        "user",           "kinds",           "leaders",          "outside-client",
+        "lookup",         "optional-target", "required-target",  "config",
+        "settings",       "check-options",   "client-timeout",   "stores-data",
+        "durable-terms",  "detector",        "detector-timeout", "replica",
+        "failover-retry", "quorum",          "preempts",         "cost"
+    };
+    static bool has_warned;
+    if (has_warned || file->is_class)
+        return;
+
+    has_warned = true;
+    for (const char *at = strstr(file->head, "\n# "); at != NULL; at = strstr(at + 1, "\n# ")) {
+        const char *word = at + strlen("\n# ");
+        const size_t length = strcspn(word, ": \n");
+        struct text typed = text_local(40);
+        text_add_n(&typed, word, length);
+
+        const char *meant = text_nearest(typed.data, keys, COUNT_OF(keys));
+        if (word[length] == ':' && meant != NULL &&
+            system_file_value(file, meant).data[0] == '\0' && !text_equal(typed.data, meant))
+            print(stderr, "ringleader: warning: `# %s:` is only a comment; did you mean `# %s:`?\n",
+                  typed.data, meant);
+    }
+
+    const struct head_value user = system_file_value(file, "user");
+    if (user.data[0] != '\0' && !text_starts(user.data, "root"))
+        print(stderr,
+              "ringleader: warning: `# user: %s` is only a comment; the one choice is `root`\n",
+              user.data);
+}
+
+void system_file_take(const struct builtin *builtin, const char *command, struct system_file *out) {
+    *out = (struct system_file){ .head = "",
+                                 .is_class = true,
+                                 .builtin = builtin,
+                                 .command = command,
+                                 .options = command + strcspn(command, " ") };
+}
+
+/* Reads the beginning of a regular file into out[0, bytes), after a newline, so that each line
+ * follows one. */
+static void read_beginning(const char *path, char *out, size_t bytes) {
+    struct stat status;
+    FILE *file = stat(path, &status) == 0 && S_ISREG(status.st_mode) ? fopen(path, "re") : NULL;
+    text_copy(out, bytes, "\n");
+    if (file == NULL)
+        return;
+
+    out[1 + fread(out + 1, 1, bytes - 2, file)] = '\0';
+    fclose(file);
+}
+
+/* Is file->path the file of a system?  Sets file->is_class. */
+static bool recognise(struct system_file *file) {
+    char text[IMPORTS_BYTES];
+    read_beginning(file->path, text, sizeof text);
+    const char *title = strstr(text, "\n# system: ");
+    if (title != NULL && title - text < SCRIPT_HEAD_BYTES)
+        return true;
+
+    file->is_class = strstr(text, "\nfrom ringleader.") != NULL ||
+                     strstr(text, "\nfrom ringleader import ") != NULL;
+    return file->is_class;
+}
+
+bool system_file_find(const char *command, struct system_file *out) {
+    *out = (struct system_file){ .head = "", .command = command, .options = command };
+    if (system_find(command) != NULL) {
+        system_file_take(system_find(command), command, out);
+        return true;
+    }
+
+    /* A built-in program takes precedence over a file of the same name. */
+    for (int word = 0; word < 2 && gallery_find(command) == NULL; word++) {
+        struct text path = text_in(out->path, sizeof out->path);
+
+        /* Take the next word as a path, without its single quotes; out->options moves past it. */
+        out->options += strspn(out->options, " ");
+        for (bool quoted = false; *out->options != '\0' && (quoted || *out->options != ' ');
+             out->options++) {
+            if (*out->options == '\'')
+                quoted = !quoted;
+            else
+                text_add_char(&path, *out->options);
+        }
+
+        if (recognise(out))
+            return true;
+    }
+
+    out->path[0] = '\0';
+    return false;
+}
+
+void system_file_add_path(const struct system_file *file, struct text *out) {
+    const struct head_value install = system_file_value(file, "install");
+    const char *folder = strstr(install.data, " -p "), *home = getenv("HOME"),
+               *path = getenv("PATH");
+    if (folder != NULL)
+        folder += strlen(" -p ");
+    if (folder != NULL && home != NULL) {
+        if (folder[0] == '~')
+            text_add(out, home);
+        folder += folder[0] == '~';
+        text_add_n(out, folder, strcspn(folder, " "));
+        text_add(out, "/bin:");
+    }
+
+    text_add(out, path != NULL ? path : "/usr/bin:/bin");
+    text_add(out, ":/usr/sbin:/sbin");
+}
+
+/* ---- calling it ------------------------------------------------------------------------- */
+
+/* A worker uses the package that its parent has unpacked and compiled, and so also the parent's
+ * cached answers. */
+static const char *package_folder(void) {
+    const struct launcher *launcher = &programs_launcher;
+    return launcher->parent_folder[0] != '\0' ? launcher->parent_folder : launcher->folder;
+}
+
+static enum err unpack_package(struct err_info *info) {
+    if (package_folder() != programs_launcher.folder)
+        return ERR_NONE;
+
+    enum err err = ERR_NONE;
+    for (const struct builtin *row = python_files; err == ERR_NONE && row->name != NULL; row++) {
+        struct text path = text_local(PATH_MAX);
+        struct builtin file = *row;
+        file.name = text_temp(PYTHON_FOLDER "/%s", row->name);
+        err = programs_unpack(&file, "", &path, info);
+    }
+
+    return err;
+}
+
+/* Adds the words before the verb. */
+static void add_program(const struct system_file *file, struct text *out) {
+    const struct head_value interpreter = system_file_value(file, "interpreter");
+    const bool has_interpreter = file->is_class && interpreter.data[0] != '\0';
+    if (file->builtin == NULL && !has_interpreter) {
+        text_add_n(out, file->command, (size_t)(file->options - file->command));
+        return;
+    }
+
+    text_add_argument(out, has_interpreter ? interpreter.data : "python3");
+    text_add_char(out, ' ');
+    text_add_argument(out, file->builtin != NULL ? package_folder() : file->path);
+    if (file->builtin != NULL)
+        text_addf(out, "/" PYTHON_FOLDER "/run.py %s", file->builtin->name);
+}
+
+enum err system_file_call(const struct system_file *file, const char *verb,
+                          char out[PROGRAM_COMMAND_BYTES], struct err_info *info) {
+    struct text text = text_in(out, PROGRAM_COMMAND_BYTES);
+    const enum err err = file->is_class ? unpack_package(info) : ERR_NONE;
+    if (file->is_class) {
+        text_add(&text, "PYTHONPATH=");
+        text_add_argument(&text, package_folder());
+        text_add(&text, "/" PYTHON_FOLDER "${PYTHONPATH:+:$PYTHONPATH} ");
+    }
+
+    text_add(&text, "exec ");
+    add_program(file, &text);
+    text_addf(&text, " %s", verb);
+
+    /* The options are what the user wrote after the file's name.  A script's `version` takes none.
+     */
+    if (file->is_class || !text_equal(verb, "version"))
+        scoped_options_add_common(file->options, &text);
+    if (err == ERR_NONE && text.cut)
+        return err_describe(info, ERR_USAGE, "the command is too long, with $TMPDIR in it");
+    return err;
+}
+
+/* What a verb has printed outside the sandboxes. */
+struct verb_answer {
+    const char *lines; /* each after a newline; never freed; NULL: it has failed */
+    int status;        /* as a shell reports it; 0 if it has not ended */
+    char reason[sizeof(struct err_info)]; /* of a failure */
+};
+
+/* Reads the output of a process until it ends.  Returns false if that takes too long. */
+static bool read_answer(struct process *process, struct buffer *out) {
+    const int64_t until_ns = sys_real_ns() + ANSWER_NS;
+    enum process_read got = PROCESS_NOTHING;
+    while (got != PROCESS_ENDED && sys_real_ns() < until_ns &&
+           buffer_bytes(out) < ANSWER_BYTES_MAX) {
+        const char *line;
+        size_t length;
+        got = process_read_line(process, &line, &length);
+        if (got == PROCESS_LINE)
+            process->no_memory |= !buffer_add(out, "\n", 1) || !buffer_add(out, line, length);
+        if (got == PROCESS_NOTHING)
+            (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
+    }
+
+    process->no_memory |= !buffer_add(out, "\n", sizeof "\n");
+    return got == PROCESS_ENDED;
+}
+
+/* Waits for a verb that has been started.  If it succeeds, its lines are cached under `key`. */
+static enum err await_answer(struct process *process, const char *key, struct verb_answer *out,
+                             struct err_info *info) {
+    struct text reason = text_in(out->reason, sizeof out->reason);
+    struct buffer output = { 0 };
+    const bool has_ended = read_answer(process, &output);
+    out->status = process_shell_status(process->status);
+
+    if (!has_ended) {
+        text_addf(&reason, "it has not ended within %s", short_seconds(ANSWER_NS / 1000).data);
+    } else if (out->status != 0) {
+        process_last_words(process, &reason);
+    } else if (!process->no_memory) {
+        out->lines = text_cache_add(key, output.data);
+        process->no_memory = out->lines == NULL;
+    }
+
+    free(output.data);
+    return process->no_memory ? err_describe(info, ERR_NO_MEMORY, "out of memory") : ERR_NONE;
+}
+
+/* Adds a shell command that sets the variables of a verb outside the sandboxes, but for PATH. */
+static void add_exports(const struct system_file *file, struct text *out) {
+    const bool has_files = file->config_files[0] != '\0';
+    const char *names = has_files && file->first_node == 0 ? file->programs->names : "";
+    const uint8_t end = (uint8_t)time_min(
+        time_max(file->first_node + SYSTEM_NODES, node_names_listed(names)), NODES_MAX);
+
+    /* Python cannot write its __pycache__ from a sandbox, so it must do that now. */
+    text_addf(out, "export PYTHONDONTWRITEBYTECODE= TIMEOUTS=%s FIRST_NODE=%s NODES='",
+              file->has_short_timeouts ? "short" : "default", node_name(file->first_node));
+    node_names_add(names, set_minus(set_all(end), set_all(file->first_node)), " ", out);
+    text_add(out, "' CONFIG_FILES=");
+    text_add_argument(out, file->config_files);
+    text_add(out, " CONFIG_ARGUMENTS=");
+    text_add_argument(out, has_files ? programs_setup(file->programs)->config_paths : "");
+    text_add(out, "; ");
+}
+
+/* Runs a verb outside the sandboxes, unless the same call has succeeded before.  `more_options`
+ * follow those for all nodes.  A verb that fails is no error here. */
+static enum err ask(const struct system_file *file, const char *verb, const char *more_options,
+                    struct verb_answer *out, struct err_info *info) {
+    char call[PROGRAM_COMMAND_BYTES];
+    enum err err = programs_open(info);
+    if (err == ERR_NONE)
+        err = system_file_call(file, verb, call, info);
+    if (err != ERR_NONE)
+        return err;
+
+    struct text command = text_local(2 * PROGRAM_COMMAND_BYTES + 2 * PROGRAM_BYTES);
+    add_exports(file, &command);
+    text_add(&command, call);
+    text_add(&command, more_options);
+    if (command.cut)
+        return err_describe(info, ERR_USAGE, "--config: there are too many files");
+
+    *out = (struct verb_answer){ .lines = text_cache_find(command.data) };
+    if (out->lines != NULL)
+        return ERR_NONE;
+
+    char variables[SYSTEM_PATH_BYTES + 1] = "";
+    struct text path = text_in(variables, SYSTEM_PATH_BYTES);
+    text_add(&path, "PATH=");
+    system_file_add_path(file, &path);
+
+    struct process process = { .in = -1, .out = -1, .variables = variables };
+    struct wait_handle waiting =
+        waiting_begin(text_temp("the system's file to answer `%s`", verb), ANSWER_NS / 1000);
+    err = process_start(&process, &programs_launcher, command.data, info);
+    if (err == ERR_NONE)
+        err = await_answer(&process, command.data, out, info);
+    waiting_end(&waiting);
+    process_close(&process);
+    return err;
+}
+
+/* Sets *lines to the answer of a class to a verb that needs nothing installed but Python. */
+static enum err ask_class(const struct system_file *file, const char *verb, const char **lines,
+                          struct err_info *info) {
+    const char *name = file->builtin != NULL ? file->builtin->name : file->path;
+    if (file->builtin != NULL && !programs_on_path("python3"))
+        return err_describe(info, ERR_USAGE, "`%s` needs python3, which is not installed", name);
+
+    struct verb_answer answer;
+    const enum err err = ask(file, verb, "", &answer, info);
+    if (err != ERR_NONE)
+        return err;
+    if (answer.status == EXIT_USAGE)
+        return err_describe(info, ERR_USAGE, "%s: %s", name, answer.reason);
+    if (answer.lines == NULL)
+        return err_describe(info, ERR_USAGE, "%s fails on the verb `%s`: %s", name, verb,
+                            answer.reason);
+
+    *lines = answer.lines;
+    return ERR_NONE;
+}
+
+enum err system_file_text(const struct builtin *builtin, const char *verb, const char **out,
+                          struct err_info *info) {
+    struct system_file file;
+    system_file_take(builtin, builtin->name, &file);
+    const enum err err = ask_class(&file, verb, out, info);
+    if (err == ERR_NONE)
+        *out += strlen("\n");
+    return err;
+}
+
+/* ---- its head --------------------------------------------------------------------------- */
+
+static enum err load_class(struct system_file *file, struct err_info *info) {
+    const enum err err = ask_class(file, "describe", &file->head, info);
+    if (err == ERR_NONE && system_file_value(file, "system").data[0] == '\0')
+        return err_describe(info, ERR_USAGE,
+                            "%s describes no system: its class needs a `title`, and the file must "
+                            "end with a call such as Mine.main()",
+                            file->path);
+    return err;
+}
+
+static enum err load_script(struct system_file *file, struct err_info *info) {
+    char text[SCRIPT_HEAD_BYTES];
+    read_beginning(file->path, text, sizeof text);
+    const char *head = text_cache_add(text, text);
+    if (head == NULL)
+        return err_describe(info, ERR_NO_MEMORY, "out of memory");
+
+    file->head = head;
+    return ERR_NONE;
+}
+
+static enum err learn_secrets(const struct system_file *file, struct err_info *info) {
+    for (const char *at = file->head;;) {
+        struct text secret = text_local(REDACT_LIST_BYTES);
+        if (!system_file_next_value(&at, "secret", &secret))
+            return ERR_NONE;
+        if (!redact_learn(secret.data))
+            return err_describe(info, ERR_USAGE,
+                                "--config: the passwords and keys are too many to be hidden");
+    }
+}
+
+enum err system_file_load(struct system_file *file, const struct programs *programs,
+                          uint8_t first_node, struct err_info *info) {
+    const struct system_setup *setup = programs_setup(programs);
+    file->programs = programs;
+    file->first_node = first_node;
+
+    struct text copies = text_in(file->config_files, sizeof file->config_files);
+    file->has_short_timeouts = text_equal(setup->timeouts, "short");
+
+    enum err err = programs_open(info);
+    if (err == ERR_NONE)
+        err = config_files_copy(setup->config_paths, getenv("HOME"), &copies, info);
+    if (err == ERR_NONE && file->is_class)
+        err = load_class(file, info);
+    else if (err == ERR_NONE && file->path[0] != '\0')
+        err = load_script(file, info);
+    if (err == ERR_NONE)
+        err = learn_secrets(file, info);
+    if (err != ERR_NONE || copies.length == 0 || system_file_value(file, "config").data[0] != '\0')
+        return err;
+
+    if (file->head[0] == '\0')
+        return err_describe(info, ERR_USAGE,
+                            "--config needs a system or a store that ringleader configures "
+                            "(ringleader list systems)");
+    return err_describe(info, ERR_USAGE, "--config: %s takes no configuration file",
+                        system_file_value(file, "system").data);
+}
+
+/* ---- is it installed? ------------------------------------------------------------------- */
+
+/* Is this last line of stderr an exception that no missing package explains?  A Python that is too
+ * old for the file causes these, too. */
+static bool is_python_mistake(const char *line) {
+    static const char *const names[] = { "SyntaxError:", "IndentationError:", "NameError:",
+                                         "AttributeError:", "TypeError:" };
+    for (size_t i = 0; i < COUNT_OF(names); i++) {
+        if (text_starts(line, names[i]))
+            return true;
+    }
+
+    return false;
+}
+
+static void take_remedies(const struct system_file *file, struct system_setup *setup) {
+    static const char *const keys[REMEDY_COUNT] = {
+        [REMEDY_LOST_WRITES] = "remedy lost-writes",
+        [REMEDY_LOST_ON_RESTART] = "remedy lost-on-restart",
+        [REMEDY_SPLIT_BRAIN] = "remedy split-brain",
+        [REMEDY_DOWNTIME] = "remedy downtime",
+        [REMEDY_APP_BLOCKED] = "remedy app-blocked",
+        [REMEDY_APP_OLD_PRIMARY] = "remedy app-old-primary",
+        [REMEDY_APP_SILENT_NODE] = "remedy app-silent-node",
+        [REMEDY_APP_ONE_ADDRESS] = "remedy app-one-address",
+        [REMEDY_PROXY_SESSIONS] = "remedy proxy-sessions",
+    };
+
+    for (enum remedy_case i = 0; i < REMEDY_COUNT; i++)
+        text_copy(setup->remedy[i], sizeof setup->remedy[i], system_file_value(file, keys[i]).data);
+}
+
+static void take_configuration(const struct system_file *file, struct system_setup *setup) {
+    static const char *const keys[CHANGE_KINDS] = { "replaced", "left-out" };
+    setup->tells_settings = text_equal(system_file_value(file, "settings").data, "yes");
+    setup->changes = (struct config_changes){ .unlisted = 0 };
+
+    for (enum change_kind kind = 0; kind < CHANGE_KINDS; kind++) {
+        struct text change = text_local(3 * CHANGE_WORD_BYTES);
+        for (const char *at = file->head; system_file_next_value(&at, keys[kind], &change);) {
+            config_changes_add(&setup->changes, kind, change.data);
+            change = text_in(change.data, change.bytes);
+        }
+    }
+}
+
+/* Sets *lines to the output of `version`, without the newline that it begins with. */
+static enum err ask_version(const struct system_file *file, const char *more_options,
+                            const char **lines, struct err_info *info) {
+    struct verb_answer answer;
+    const enum err err = ask(file, "version", more_options, &answer, info);
+    if (err != ERR_NONE)
+        return err;
+
+    *lines = answer.lines != NULL ? answer.lines + strspn(answer.lines, "\n") : "";
+    if (**lines != '\0')
+        return ERR_NONE;
+
+    const struct head_value title = system_file_value(file, "system"),
+                            install = system_file_value(file, "install");
+    if (file->is_class && answer.status == EXIT_USAGE)
+        return err_describe(info, ERR_USAGE, "%s: %s", title.data, answer.reason);
+    if (file->builtin != NULL && answer.status != 0 && !is_python_mistake(answer.reason))
+        return err_describe(
+            info, ERR_USAGE, "%s is not installed%s: %s", title.data,
+            strstr(file->options, "programs=") != NULL ? text_temp(" (%.150s)", answer.reason) : "",
+            install.data);
+
+    return err_describe(info, ERR_USAGE, "%s reports no `version` (%.150s)%s%s", title.data,
+                        answer.reason[0] != '\0' ? answer.reason : "it prints nothing",
+                        install.data[0] != '\0' ? "; to install it: " : "", install.data);
+}
+
+/* Adds a node's version to `system`, unless that has it.  A second line is that of `upgrade-to`. */
+static void take_version(const char *lines, struct system_setup *setup) {
+    const size_t length = strcspn(lines, "\n"), known = strlen(setup->system);
+    const char *version = text_temp("%.*s", (int)length, lines);
+    if (strstr(text_temp("%s and ", setup->system), text_temp("%s and ", version)) == NULL)
+        text_format(setup->system + known, sizeof setup->system - known, "%s%s",
+                    known > 0 ? " and " : "", version);
+
+    const char *second = lines + length + strspn(lines + length, "\n");
+    if (action_is_listed(setup->actions, VERB_UPGRADE) && setup->upgrade_version[0] == '\0')
+        text_format(setup->upgrade_version, sizeof setup->upgrade_version, "%.*s",
+                    (int)strcspn(second, "\n"), second);
+}
+
+enum err system_file_version(const struct system_file *file, struct node_set nodes,
+                             struct programs *programs, struct err_info *info) {
+    struct system_setup *setup = programs_setup(programs);
+    setup->system[0] = setup->upgrade_version[0] = '\0';
+
+    while (!set_is_empty(nodes)) {
+        struct text own = text_local(PROGRAM_BYTES);
+        scoped_options_add_of_node(file->options, set_pop(&nodes), &own);
+        if (strstr(own.data, "upgrade-to=") != NULL)
+            return err_describe(info, ERR_USAGE, "the option upgrade-to is for all nodes");
+
+        /* Nodes that run the same programs share one cached call. */
+        const bool has_own_programs = file->is_class && strstr(own.data, "programs=") != NULL;
+        const char *lines;
+        const enum err err = ask_version(file, has_own_programs ? own.data : "", &lines, info);
+        if (err != ERR_NONE)
+            return err;
+        take_version(lines, setup);
+    }
+
+    text_copy(setup->title, sizeof setup->title, system_file_value(file, "system").data);
+    take_configuration(file, setup);
+    if (!programs_are_service(programs))
+        take_remedies(file, setup);
+    return ERR_NONE;
+}
+
+void system_file_describe(struct system_file *file, struct text *version, struct text *install) {
+    struct programs programs = { 0 };
+    struct err_info info;
+    const bool is_installed = system_file_load(file, &programs, 0, &info) == ERR_NONE &&
+                              system_file_version(file, set_of(0), &programs, &info) == ERR_NONE;
+
+    text_add(version, is_installed ? programs_setup(&programs)->system : "not installed");
+    text_add(install, system_file_value(file, "install").data);
+}
+
+enum err system_file_default(const struct system_file *file, enum setting setting,
+                             bool has_default_timeouts, struct settings *out,
+                             struct err_info *info) {
+    const struct head_value value = system_file_value(file, setting_word(setting));
+    const bool is_list = setting == SETTING_VOTERS;
+    const char *second = strchr(value.data, ' '),
+               *word = has_default_timeouts && second != NULL && !is_list ? second + 1 : value.data;
+    const size_t length = is_list ? strlen(word) : strcspn(word, " ");
+    struct statement_error error;
+
+    if (word[0] == '\0' || settings_set(out, setting, text_temp("%.*s", (int)length, word), &error))
+        return ERR_NONE;
+
+    return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: %s",
+                        system_file_value(file, "system").data, setting_word(setting), value.data,
+                        error.message);
+}

@@ -1,0 +1,98 @@
+/* The folder in which the members of a real system keep their logs.  If a command makes
+ * several runs, `run` is the name of this one, and it gets a subfolder; otherwise `run` is NULL. */
+#include "systems/subject/session/saved_logs.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "runtime/io/output.h"
+#include "runtime/session/subject_session.h"
+#include "systems/subject/trace/app.h"
+#include "systems/subject/trace/setup.h"
+
+/* Returns the name of the next file in the folder that an earlier run may have left, such as
+ * A.log or A.sentinel.log, or NULL.  That run may have had more nodes than this one. */
+static const char *next_log(DIR *folder) {
+    _Static_assert(NODES_MAX == 10, "A to J");
+    _Static_assert(APP_PROCESSES_MAX == 8, "app-1 to app-8");
+    if (folder == NULL)
+        return NULL;
+
+    for (const struct dirent *file = readdir(folder); file != NULL; file = readdir(folder)) {
+        if (text_equal(file->d_name, APP_NAME ".log") ||
+            fnmatch(APP_NAME "-[12345678].log", file->d_name, 0) == 0)
+            return file->d_name;
+        if (fnmatch("[ABCDEFGHIJ].*", file->d_name, 0) == 0 &&
+            fnmatch("*.log", file->d_name, 0) == 0)
+            return file->d_name;
+    }
+
+    return NULL;
+}
+
+static enum err check_folder(struct log_folder logs, const char *path, struct err_info *info) {
+    enum err err = ERR_NONE;
+    DIR *folder = opendir(path);
+    if (folder == NULL)
+        return errno == ENOENT ? ERR_NONE
+                               : output_refuse(path, errno == ENOTDIR ? ERR_USAGE : ERR_WRITE,
+                                               strerror(errno), info);
+
+    const char *log = logs.force ? NULL : next_log(folder);
+    if (log != NULL)
+        err = err_describe(info, ERR_USAGE,
+                           "%.200s has %.60s already; name another folder, or add --force", path,
+                           log);
+
+    closedir(folder);
+    return err;
+}
+
+static enum err open_folder(const char *path, struct trace_header *header, struct err_info *info) {
+    char whole[PATH_MAX];
+    enum err err = ERR_NONE;
+
+    output_make_parents(path, 0777);
+    const bool made = mkdir(path, 0777) == 0 || errno == EEXIST;
+    DIR *folder = made && realpath(path, whole) != NULL ? opendir(whole) : NULL;
+    if (folder == NULL)
+        return output_refuse(path, ERR_WRITE, strerror(errno), info);
+    if (strlen(whole) >= sizeof system_setup(header)->log_folder)
+        err = output_refuse(path, ERR_WRITE, strerror(ENAMETOOLONG), info);
+
+    while (err == ERR_NONE) {
+        const char *log = next_log(folder);
+        if (log == NULL)
+            break;
+        if (unlinkat(dirfd(folder), log, 0) != 0)
+            err = err_describe(info, ERR_WRITE, "cannot replace %.200s/%.60s: %s", path, log,
+                               strerror(errno));
+    }
+
+    closedir(folder);
+    text_copy(system_setup(header)->log_folder, sizeof system_setup(header)->log_folder, whole);
+    return err;
+}
+
+enum err kept_logs_open(struct log_folder logs, const char *run, struct trace_header *header,
+                        struct err_info *info) {
+    struct text path = text_local(PATH_MAX);
+    text_add(&path, logs.path);
+    if (run != NULL)
+        output_trace_name("/%", run, &path);
+
+    const enum err err = check_folder(logs, path.data, info);
+    return err != ERR_NONE ? err : open_folder(path.data, header, info);
+}

@@ -1,6 +1,0 @@
-/* How a real system and a service are told. */
-#pragma once
-
-#include "core/tell/subject_tell.h"
-
-extern const struct subject_tell system_tell, service_tell;

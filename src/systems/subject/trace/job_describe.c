@@ -1,0 +1,120 @@
+/* A job that never began has printed no name, so it is told by the one before it. */
+#include "systems/subject/trace/job_describe.h"
+
+#include <inttypes.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "systems/subject/trace/job_exemptions.h"
+#include "systems/subject/trace/jobs.h"
+#include "systems/subject/trace/work.h"
+
+enum {
+    SKIP_LINES_MAX = 5,
+    TURNS_LEAST = 2, /* so many changes of the worker are no accident of the start */
+};
+
+void job_repeat_describe(const struct job_repeat *self, struct text *out) {
+    text_addf(out, "the job `%s`", self->job.name);
+    work_add_lock(self->job.lock, out);
+    text_addf(out, " was finished %s",
+              self->times == 2 ? "twice" : text_temp("%" PRIu32 " times", self->times));
+    if (!set_is_empty(self->nodes))
+        text_addf(out, ", by %s", short_names(self->nodes).data);
+}
+
+struct job_id job_skip_first(const struct job_skip *self) {
+    struct job_id first = self->job;
+    if (self->periods > 0)
+        first.name[0] = '\0';
+    if (self->stamp.unit_us > 0 && self->count == self->periods)
+        text_format(first.name, sizeof first.name, "%" PRId64,
+                    self->stamp.time_us / self->stamp.unit_us);
+    return first;
+}
+
+static void add_skipped(const struct job_skip *self, struct text *out) {
+    const struct job_id first = job_skip_first(self);
+    const struct short_text due = short_seconds(self->from_us);
+
+    if (self->count == 1 && first.name[0] != '\0')
+        text_addf(out, "the job `%s`", first.name);
+    else if (self->count == 1)
+        text_addf(out, "the job that was due at %s", due.data);
+    else
+        text_addf(out, "%s jobs from %s on", short_count((uint64_t)self->count).data,
+                  first.name[0] != '\0' ? text_temp("`%s`", first.name) : due.data);
+
+    work_add_lock(first.lock, out);
+    text_add(out, self->count == 1 ? " was skipped" : " were skipped");
+}
+
+void job_skip_describe(const struct job_skip *self, struct text *out) {
+    static const char *const excuses[EXCUSE_KINDS] = {
+        [EXCUSE_STORE] = "the store was unreachable",
+        [EXCUSE_CLOCK] = "a clock was stepped",
+        [EXCUSE_HOLDER] = "its node was killed, crashed, paused or partitioned",
+    };
+
+    add_skipped(self, out);
+    if (self->periods == 0)
+        text_addf(out, ": %s began it, and nobody finished it", node_name(self->node));
+    else
+        text_addf(out, " after %s had run `%s`", node_name(self->node), self->job.name);
+    if (self->excuse != EXCUSE_NONE)
+        text_addf(out, " (no failure, since %s)", excuses[self->excuse]);
+}
+
+void jobs_describe(const struct jobs *self, struct text *out) {
+    for (int i = 0; i < self->repeated && i < JOB_REPEATS_MAX; i++) {
+        job_repeat_describe(&self->repeat[i], out);
+        text_add_char(out, '\n');
+    }
+
+    for (int i = 0, lines = 0; i < self->skip_count && lines < SKIP_LINES_MAX; i++) {
+        if (job_skip_counts(&self->skip[i])) {
+            job_skip_describe(&self->skip[i], out);
+            text_add_char(out, '\n');
+            lines++;
+        }
+    }
+}
+
+void jobs_describe_measure(const struct jobs *self, struct text *out) {
+    text_addf(out, "Jobs were checked: %s %s finished.", short_count((uint64_t)self->finished).data,
+              self->finished == 1 ? "was" : "were");
+    if (self->finished > JOBS_REMEMBERED)
+        text_addf(out, " Each was compared with the last %s.", short_count(JOBS_REMEMBERED).data);
+}
+
+static void advise_group(const struct work *work, struct text *out) {
+    bool takes_turns = false;
+    for (uint8_t i = 0; i < work->lock_count && !work->is_election; i++)
+        takes_turns |= work->lock[i].turns >= TURNS_LEAST;
+
+    if (takes_turns || work->every_us > 0 || (!work->is_election && work_has_breaks(work, 0)))
+        text_addf(out,
+                  "%s give %s a group `job`, as in 'tick (?P<job>\\d+)', to check that each is "
+                  "done once.",
+                  takes_turns ? "The copies take turns. If they share out jobs,"
+                              : "Jobs were not counted:",
+                  work->is_belief ? "--begins and --ends" : "--works");
+}
+
+static bool has_surplus(const struct jobs *self, const struct work *work) {
+    int64_t periods = 0;
+    for (uint8_t i = 0; i < work->lock_count; i++)
+        periods += (self->now_us - work->lock[i].first_us) / self->every_us + 2;
+    return self->finished > periods + periods / 4;
+}
+
+void jobs_describe_caveat(const struct jobs *self, const struct work *work, struct text *out) {
+    if (!work->groups.has_job)
+        advise_group(work, out);
+    else if (self->every_us == 0)
+        text_add(out, "To find skipped jobs, too, give --every.");
+    else if (has_surplus(self, work))
+        text_add(out, "There were more jobs than periods, which can hide repeated and skipped "
+                      "ones. A job must have the same name on every copy, and each schedule its "
+                      "own value of a group `lock`.");
+}

@@ -1,0 +1,366 @@
+/* The geometry of the main page, the stage.
+ *
+ * A tier is a row of panels. */
+#include "tui/draw/ring_layout.h"
+
+#include <stdlib.h>
+
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/draw.h"
+
+enum {
+    PANEL_COLS_MIN = 20,
+    PANEL_COLS_MAX = 44,
+    PANEL_ROWS_MIN = 3,
+    TALL_PANEL_COLS = 28, /* narrower panels have at most ... */
+    NARROW_PANEL_ROWS_MAX = 4,
+    QUOTE_PANEL_COLS = 25, /* these hold "Node A is the leader." in a third line */
+    QUOTE_PANEL_ROWS = 5,
+    LINK_COLS_MIN = 8, /* between two panels in one row */
+    LINK_ROWS_MIN = 2, /* between two panels in one column */
+    WIDE_NODES = 6,    /* from here on the top row may have three panels */
+
+    /* The slim shape is for phones.  Its ring runs near the edges, to leave space for texts. */
+    SLIM_PANEL_COLS = 18,
+    SLIM_INSET = 4,
+    SLIM_GAP_MIN = 3,
+    SLIM_TALL_GAP = 6, /* with so much left for the story, its panels get their full height */
+
+    SHORT_STORY_COLS = 25,
+    STORY_COLS = 42, /* for whole sentences */
+    STORY_ROWS_MIN = 3,
+    STORY_ROWS = 6, /* for a whole failover */
+    STORY_ROWS_MAX = 10,
+    EVENTS_COLS = 60, /* a middle of this size also shows the latest events */
+    EVENTS_ROWS = 22,
+};
+
+/* ---- panels ---- */
+
+struct stage_shape {
+    bool wide; /* three panels in the top row, not one */
+    bool slim;
+    int side;    /* panels on the right, and as many on the left */
+    bool bottom; /* one more in the middle of the last row */
+    int tiers;   /* rows of panels */
+    int cols, rows, gap;
+    int spare; /* rows that the last gap has in addition */
+};
+
+/* Widens the panels of a narrow ring of up to five nodes, and gives them a third line if the stage
+ * can hold that.  The top and bottom panels stand between the columns of the side panels, so they
+ * need no gap.  Returns whether the panels got the line. */
+static bool make_space_for_quotes(uint8_t nodes, int cols, int rows, struct stage_shape *shape) {
+    const int gaps = rows - shape->tiers * QUOTE_PANEL_ROWS;
+    const bool has_texts = cols - 2 * QUOTE_PANEL_COLS - 2 >= SHORT_STORY_COLS;
+    if (nodes >= WIDE_NODES || shape->cols >= TALL_PANEL_COLS || !has_texts)
+        return false;
+
+    shape->cols = shape->cols > QUOTE_PANEL_COLS ? shape->cols : QUOTE_PANEL_COLS;
+    if (gaps < (shape->tiers == 2 ? HEADLINE_LINES + 1 + STORY_ROWS_MIN : LINK_ROWS_MIN))
+        return false;
+
+    shape->rows = QUOTE_PANEL_ROWS;
+    shape->gap = shape->side > 1 && gaps == LINK_ROWS_MIN ? 0 : gaps / (shape->tiers - 1);
+    shape->spare = gaps - shape->gap * (shape->tiers - 1);
+    return true;
+}
+
+/* Computes the shape of the ring for a stage of cols x rows, with the highest panels that leave
+ * enough gap between the tiers.  A panel takes 25 % of the width if the shape is `wide`, and
+ * else 31 %, rounded to an even number of columns.  Returns false if the panels do not fit. */
+static bool shape_fits(uint8_t nodes, int full_rows, int cols, int rows, bool wide,
+                       struct stage_shape *out) {
+    *out = (struct stage_shape){
+        .wide = wide,
+        .slim = !wide && cols < 2 * (PANEL_COLS_MIN + LINK_COLS_MIN),
+        .bottom = nodes % 2 == 0,
+        .side = (nodes - 1) / 2,
+        .cols = clamp(cols * (wide ? 25 : 31) / 100 / 2 * 2, PANEL_COLS_MIN, PANEL_COLS_MAX),
+    };
+    /* In a wide shape the top and bottom panels share their tiers with side panels.  There are
+     * always at least two tiers, as a ring has two nodes or more, and a wide one six. */
+    out->tiers = wide ? out->side : 1 + out->side + out->bottom;
+    if (out->slim)
+        out->cols = SLIM_PANEL_COLS;
+    /* The fullest tier must hold its panels and the links beside them. */
+    if (cols < (wide ? 3 : 2) * out->cols + (out->slim ? 1 : 2) * LINK_COLS_MIN)
+        return false;
+
+    if (make_space_for_quotes(nodes, cols, rows, out))
+        return true;
+
+    out->rows = out->cols < TALL_PANEL_COLS ? NARROW_PANEL_ROWS_MAX : full_rows;
+    if (out->slim && rows >= out->tiers * full_rows + (out->tiers - 1) * SLIM_TALL_GAP)
+        out->rows = full_rows;
+
+    /* Lower the panels until the gap is nearly as high as a panel, or SLIM_GAP_MIN if slim.
+     * The second line, with the lease, is worth the shortest links. */
+    for (; out->rows >= PANEL_ROWS_MIN; out->rows--) {
+        out->gap = (rows - out->tiers * out->rows) / (out->tiers - 1);
+        const int gap_min = out->rows > NARROW_PANEL_ROWS_MAX ? out->rows - 1 : LINK_ROWS_MIN;
+        if (out->gap >= (out->slim ? SLIM_GAP_MIN : gap_min))
+            return true;
+    }
+
+    return false;
+}
+
+static bool is_in(struct rect rect, int row, int col) {
+    return row >= rect.row && row < rect.row + rect.rows && col >= rect.col &&
+           col < rect.col + rect.cols;
+}
+
+bool stage_is_panel(const struct stage *self, int row, int col) {
+    for (int i = 0; i < self->nodes; i++) {
+        if (is_in(self->panel[i], row, col))
+            return true;
+    }
+    return false;
+}
+
+/* ---- the ring ---- */
+
+/* Walks clockwise round the rectangle `ring`, from within the first panel.  Stores the cells
+ * that no panel covers in out->path, and where each link begins in out->first. */
+static void place_path(struct rect ring, struct stage *out) {
+    static const int down[] = { 0, 1, 0, -1 }, right[] = { 1, 0, -1, 0 }; /* by edge */
+    int row = ring.row, col = ring.col + ring.cols / 2, edge = EDGE_TOP, count = 0;
+    out->first[0] = 0;
+
+    for (int place = 0; place < out->nodes; row += down[edge], col += right[edge]) {
+        /* The edges are numbered clockwise from EDGE_TOP, 0.  Turn where the next step would
+         * leave the rectangle. */
+        const bool corner = !is_in(ring, row + down[edge], col + right[edge]);
+        if (corner)
+            edge = (edge + 1) % 4;
+        ENSURE(count < STAGE_PATH_MAX);
+        /* The first covered cell after some visible ones ends a link. */
+        if (!stage_is_panel(out, row, col))
+            out->path[count++] = (struct stage_cell){ row, col, edge, corner };
+        else if (count > out->first[place])
+            out->first[++place] = count;
+    }
+}
+
+/* ---- between the panels ---- */
+
+/* Rows of `in` from `row` on, narrowed to `cols`. */
+static struct rect centred(struct rect in, int row, int rows, int cols) {
+    return draw_narrowed((struct rect){ in.row + row, in.col, rows, in.cols }, cols);
+}
+
+/* Places the headline, an empty row and the story in the middle of the ring, and below them the
+ * latest events if there is much space. */
+static void place_block(struct rect middle, struct stage *out) {
+    /* `story` and `headline` are heights in rows, and `block` is both with the empty row.  The
+     * story is left out if it has too few rows, and the headline shrinks to one. */
+    const int space = middle.rows - HEADLINE_LINES - 1;
+    const int story = space < STORY_ROWS_MIN ? 0 : clamp(space, 0, STORY_ROWS_MAX);
+    const int cols = middle.cols >= STORY_COLS ? STORY_COLS : SHORT_STORY_COLS;
+    const bool events = middle.cols >= EVENTS_COLS && middle.rows >= EVENTS_ROWS;
+    const int headline = middle.rows < HEADLINE_LINES ? 1 : HEADLINE_LINES;
+    const int block = headline + (story > 0 ? 1 + story : 0);
+    const int top = events ? 0 : (middle.rows - block) / 2;
+    out->headline = centred(middle, top, headline, middle.cols);
+    if (story > 0)
+        out->story = centred(middle, top + headline + 1, story, cols);
+    if (events)
+        out->events = centred(middle, block + 1, middle.rows - block - 1, middle.cols);
+}
+
+/* If the middle is too narrow, the texts go into the gaps below the first and the second tier. */
+static void place_in_gaps(const struct stage_shape *shape, int cols, struct stage *out) {
+    /* The texts keep five or six columns away from the ring's sides. */
+    struct rect gap = { out->panel[0].row + shape->rows, out->inset + 5, shape->gap,
+                        cols - 2 * out->inset - (shape->slim ? 10 : 11) };
+    /* A gap too low for the whole headline and an empty row on each side gets one line of it.  A
+     * slim ring of two tiers has only one gap, for both texts.  Otherwise the story goes into
+     * the second gap, if there is one. */
+    if (gap.rows < HEADLINE_LINES + 2) {
+        out->headline = centred(gap, (gap.rows - 1) / 2, 1, gap.cols);
+    } else if (shape->slim && shape->tiers < 3) {
+        place_block(centred(gap, 1, gap.rows - 2, gap.cols), out);
+    } else {
+        out->headline = centred(gap, (gap.rows - HEADLINE_LINES) / 2, HEADLINE_LINES, gap.cols);
+        gap.row += shape->rows + gap.rows;
+        if (shape->tiers >= 3)
+            out->story = centred(gap, 1, clamp(gap.rows - 2, 0, STORY_ROWS_MAX), SHORT_STORY_COLS);
+    }
+}
+
+void stage_compute(uint8_t nodes, int panel_lines, int cols, int rows, struct stage *out) {
+    const int full_rows = panel_lines + 2; /* with its frame */
+    struct stage_shape shape;
+    REQUIRE(nodes >= NODES_MIN && nodes <= NODES_MAX);
+
+    out->nodes = nodes;
+    out->headline = (struct rect){ 0 };
+    out->story = (struct rect){ 0 };
+    out->events = (struct rect){ 0 };
+    out->fits = (nodes >= WIDE_NODES && shape_fits(nodes, full_rows, cols, rows, true, &shape)) ||
+                shape_fits(nodes, full_rows, cols, rows, false, &shape);
+    if (!out->fits)
+        return;
+
+    out->inset = shape.slim ? SLIM_INSET : shape.cols / 2;
+
+    /* `step` is the distance in rows from one tier to the next, and `drop` from the first to the
+     * last. */
+    const int step = shape.rows + shape.gap, drop = (shape.tiers - 1) * step + shape.spare;
+    const int top = (rows - drop - shape.rows) / 2, centre = (cols - shape.cols) / 2;
+    out->panel[0] = (struct rect){ top, centre, shape.rows, shape.cols };
+
+    /* Place i is on the right side, and place nodes - i opposite it on the left. */
+    for (int i = 1; i <= shape.side; i++) {
+        const int tier = shape.wide ? i - 1 : i;
+        const int row = top + (tier == shape.tiers - 1 ? drop : tier * step);
+        out->panel[i] = (struct rect){ row, cols - shape.cols, shape.rows, shape.cols };
+        out->panel[nodes - i] = (struct rect){ row, 0, shape.rows, shape.cols };
+    }
+
+    if (shape.bottom)
+        out->panel[nodes / 2] = (struct rect){ top + drop, centre, shape.rows, shape.cols };
+
+    /* The ring runs through the middle rows of the first and the last tier. */
+    const int line = top + (shape.rows - 1) / 2;
+    place_path((struct rect){ line, out->inset, drop + 1, cols - 2 * out->inset }, out);
+    for (int place = 0; place < nodes; place++)
+        out->cut[place] = (out->first[place] + out->first[place + 1]) / 2;
+
+    /* The middle is the space between the panels, less a margin of one cell.  It ends above the
+     * bottom panel, or without one above the ring's lower edge. */
+    const int first = top + shape.rows + 1, end = (shape.bottom ? top : line) + drop - 1;
+    struct rect middle = { first, shape.cols + 1, end - first, cols - 2 * shape.cols - 2 };
+
+    /* A story that is short of rows gets the margins above and below. */
+    const int missing =
+        middle.rows > 0 ? clamp(HEADLINE_LINES + 1 + STORY_ROWS - middle.rows, 0, 2) : 0;
+    middle.row -= missing > 0;
+    middle.rows += missing;
+
+    if (middle.cols >= SHORT_STORY_COLS && middle.rows > 0)
+        place_block(middle, out);
+    else
+        place_in_gaps(&shape, cols, out);
+}
+
+/* ---- routes ---- */
+
+void stage_along(const struct stage *self, int from, int to, enum stage_direction direction,
+                 unsigned cut_links, struct stage_route *out) {
+    REQUIRE(from != to && from < self->nodes && to < self->nodes);
+
+    const bool clockwise = direction == STAGE_CLOCKWISE;
+    out->count = 0;
+    out->links = 0;
+    out->first_cut = -1;
+    out->last_cut = -1;
+    for (int place = from; place != to; out->links++) {
+        /* Going backwards takes the link that ends at this place, and its cells in reverse. */
+        const int link = clockwise ? place : (place + self->nodes - 1) % self->nodes;
+        const int first = self->first[link], last = self->first[link + 1] - 1;
+
+        for (int i = 0; i <= last - first; i++) {
+            const int at = clockwise ? first + i : last - i;
+            if (at == self->cut[link] && (cut_links >> link & 1) != 0)
+                out->last_cut = out->count;
+            if (out->first_cut < 0)
+                out->first_cut = out->last_cut;
+            out->cell[out->count++] = self->path[at];
+        }
+
+        place = clockwise ? (place + 1) % self->nodes : link;
+    }
+}
+
+enum { ANCHORS = 8 };
+
+/* Where a line may leave a panel: three places above it, three below, then left and right. */
+static struct stage_cell anchor(struct rect panel, int i) {
+    const int fifth = panel.cols / 5, middle = (panel.rows - 1) / 2, below = panel.rows;
+    const int left = fifth, centre = panel.cols / 2, right = panel.cols - 1 - fifth;
+    const int rows[ANCHORS] = { -1, -1, -1, below, below, below, middle, middle };
+    const int cols[ANCHORS] = { left, centre, right, left, centre, right, -1, panel.cols };
+    return (struct stage_cell){ .row = panel.row + rows[i], .col = panel.col + cols[i] };
+}
+
+/* Stores the cells of a straight line from a to b, one for each step of a steady motion.  A row
+ * is twice as high as a column is wide, so it counts as two steps. */
+static void trace_line(struct stage_cell a, struct stage_cell b, struct stage_route *out) {
+    const int rows = b.row - a.row, cols = b.col - a.col;
+    const int steps = abs(cols) > 2 * abs(rows) ? abs(cols) : 2 * abs(rows);
+    /* Adding half of the divisor, away from zero, rounds to the nearest cell. */
+    const int whole = steps > 0 ? steps : 1, half = whole / 2;
+
+    for (out->count = 0; out->count <= steps; out->count++) {
+        out->cell[out->count] = (struct stage_cell){
+            .row = a.row + (rows * out->count + (rows < 0 ? -half : half)) / whole,
+            .col = a.col + (cols * out->count + (cols < 0 ? -half : half)) / whole,
+            .edge = EDGE_NONE,
+        };
+    }
+}
+
+/* Returns how bad a line between two panels looks: its length, plus a penalty for each cell that
+ * is behind a text, on the ring's sides, or hidden by a panel or the stage's edge. */
+static int cost_of(const struct stage *self, const struct stage_route *line) {
+    enum { BEHIND_TEXT = 4, ON_RING = 20, HIDDEN = 1000 };
+    /* `all` encloses the panels: panel 1 touches the right edge, and panel nodes / 2 is in the
+     * last tier.  With two nodes, panel 1 is centred, and `all` ends at its right side. */
+    const struct rect top = self->panel[0], right = self->panel[1];
+    const struct rect bottom = self->panel[self->nodes / 2];
+    const struct rect all = { top.row, 0, bottom.row + bottom.rows - top.row,
+                              right.col + right.cols };
+
+    /* Where most headlines and the first steps of most stories are.  The sizes are estimates,
+     * and only affect which line looks best. */
+    const struct rect headline = { self->headline.row,
+                                   self->headline.col + (self->headline.cols - 22) / 2,
+                                   self->headline.rows, 22 };
+    const struct rect story = { self->story.row, self->story.col, clamp(self->story.rows, 0, 5),
+                                23 };
+    int cost = line->count;
+
+    for (int i = 0; i < line->count; i++) {
+        const int row = line->cell[i].row, col = line->cell[i].col;
+        if (!is_in(all, row, col) || stage_is_panel(self, row, col))
+            cost += HIDDEN;
+        else if (is_in(headline, row, col) || is_in(story, row, col))
+            cost += BEHIND_TEXT;
+        else if (col == self->inset || col == all.cols - 1 - self->inset)
+            cost += ON_RING;
+    }
+
+    return cost;
+}
+
+void stage_across(const struct stage *self, int from, int to, struct stage_route *out) {
+    REQUIRE(from != to && from < self->nodes && to < self->nodes);
+
+    const bool forward = from < to; /* both directions take the same line */
+    struct stage_cell best[2] = { 0 };
+    int least = INT32_MAX;
+
+    for (int i = 0; i < ANCHORS * ANCHORS; i++) {
+        const struct stage_cell a = anchor(self->panel[forward ? from : to], i / ANCHORS);
+        const struct stage_cell b = anchor(self->panel[forward ? to : from], i % ANCHORS);
+        trace_line(a, b, out);
+        const int cost = cost_of(self, out);
+        if (cost >= least)
+            continue;
+
+        least = cost;
+        /* best[0] is the anchor at `from`; `a` is that at the lower place. */
+        best[!forward] = a;
+        best[forward] = b;
+    }
+
+    trace_line(best[0], best[1], out);
+    /* A straight line uses no link of the ring, and so passes no cut. */
+    out->links = 0;
+    out->first_cut = -1;
+    out->last_cut = -1;
+}

@@ -1,0 +1,247 @@
+/* A screen as a file: plain text, coloured text or an SVG picture. */
+#include "tui/draw/screenshot.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "tui/draw/ansi.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/style.h"
+#include "tui/draw/theme.h"
+#include "tui/themes.h"
+
+enum { CELL_WIDTH = 9, CELL_HEIGHT = 19, BASELINE = 14, MARGIN = 12 }; /* pixels */
+
+/* Vertical lines reach a little into the next row, or viewers that smooth edges show a seam. */
+static const struct picture_stroke strokes[] = {
+    { U'─', 1, "m0 9.5h9" },
+    { U'│', 1, "m4.5-.25v19.5" },
+    { U'━', 3, "m0 9.5h9" },
+    { U'┃', 3, "m4.5-.25v19.5" },
+    { U'┏', 3, "m4.5 19v-9.5h4.5" },
+    { U'┓', 3, "m4.5 19v-9.5h-4.5" },
+    { U'┛', 3, "m4.5 0v9.5h-4.5" },
+    { U'┗', 3, "m4.5 0v9.5h4.5" },
+    { U'╸', 3, "m0 9.5h4.5" },
+    { U'┼', 1, "m4.5 0v19m-4.5-9.5h9" },
+    { U'╭', 1, "m4.5 19v-5q0-4.5 4.5-4.5" },
+    { U'╮', 1, "m4.5 19v-5q0-4.5-4.5-4.5" },
+    { U'╯', 1, "m4.5 0v5q0 4.5-4.5 4.5" },
+    { U'╰', 1, "m4.5 0v5q0 4.5 4.5 4.5" },
+    { U'═', 1, "m0 7.5h9m-9 4h9" },
+    { U'╪', 1, "m4.5-.25v19.5m-4.5-11.75h9m-9 4h9" },
+    { U'╌', 1, "m.75 9.5h3m1.5 0h3" },
+    { U'┊', 1, "m4.5 1.5v2m0 2.75v2m0 2.75v2m0 2.75v2" },
+    { U'█', 9, "m4.5-.25v19.5" },
+};
+
+const struct picture_stroke *picture_stroke(uint32_t rune) {
+    /* No box character comes before this one, so ordinary text skips the search. */
+    for (size_t i = 0; rune >= U'─' && i < COUNT_OF(strokes); i++) {
+        if (strokes[i].rune == rune)
+            return &strokes[i];
+    }
+    return NULL;
+}
+
+/* Neighbouring cells of one look, and where and how they are drawn. */
+struct svg_piece {
+    const struct cell *cell;
+    int count, x, y;
+    uint32_t ink;
+    uint8_t attributes;
+};
+
+/* Writes one SVG path for all box characters of the piece whose strokes are `width` pixels wide.
+ * Horizontal neighbours become one line. */
+static void write_strokes(const struct svg_piece *piece, int width, FILE *out) {
+    bool any = false;
+    for (int i = 0; i < piece->count; i++) {
+        const uint32_t rune = piece->cell[i].rune;
+        const struct picture_stroke *stroke = picture_stroke(rune);
+        if (stroke == NULL || stroke->width != width)
+            continue;
+
+        /* The first such character opens the element. */
+        if (!any) {
+            fprintf(out, "<path stroke=\"#%06x\"", piece->ink);
+            if (piece->attributes & THEME_DIM)
+                fputs(" opacity=\"0.6\"", out);
+            if (width != 1)
+                fprintf(out, " stroke-width=\"%d\"", width);
+            fputs(" d=\"", out);
+        }
+
+        any = true;
+        const int first = i, x = piece->x + i * CELL_WIDTH;
+        /* A horizontal line runs through the middle of the row: 9.5 of its 19 pixels. */
+        if (rune == U'─' || rune == U'━') {
+            while (i + 1 < piece->count && piece->cell[i + 1].rune == rune)
+                i++;
+            fprintf(out, "M%d %d.5h%d", x, piece->y + CELL_HEIGHT / 2,
+                    (i + 1 - first) * CELL_WIDTH);
+        } else {
+            fprintf(out, "M%d %d%s", x, piece->y, stroke->path);
+        }
+    }
+
+    if (any)
+        fputs("\"/>\n", out);
+}
+
+static bool is_text(const struct cell *cell) {
+    return cell->rune != ' ' && picture_stroke(cell->rune) == NULL;
+}
+
+/* Writes the characters of the piece that are not strokes as one SVG text element.  It is
+ * stretched to its cells, so that columns line up in any font.  default_ink is the picture's
+ * text colour. */
+static void write_text(const struct svg_piece *piece, uint32_t default_ink, FILE *out) {
+    const struct cell *cell = piece->cell;
+    int from = 0, end = piece->count;
+    while (from < end && !is_text(&cell[from]))
+        from++;
+    while (end > from && !is_text(&cell[end - 1]))
+        end--;
+    if (from == end)
+        return;
+
+    struct text text = text_local(CELLS_ROW_BYTES);
+    for (int i = from; i < end; i++) {
+        /* Browsers collapse several blanks, but not no-break spaces.  A stroke also leaves a
+         * blank.  cell[i - 1] exists, because cell[from] is text. */
+        if (!is_text(&cell[i]))
+            text_add(&text, is_text(&cell[i - 1]) ? " " : "\u00a0");
+        else if (cell[i].rune == '<')
+            text_add(&text, "&lt;");
+        else if (cell[i].rune == '>')
+            text_add(&text, "&gt;");
+        else if (cell[i].rune == '&')
+            text_add(&text, "&amp;");
+        else
+            cell_add_text(&cell[i], &text);
+    }
+
+    fprintf(out, "<text x=\"%d\" y=\"%d\"", piece->x + from * CELL_WIDTH, piece->y + BASELINE);
+    if (end - from > 1)
+        fprintf(out, " textLength=\"%d\"", (end - from) * CELL_WIDTH);
+
+    /* Spacing alone would tear apart the letters of a joined script. */
+    if (cell_is_foreign(&cell[from]))
+        fputs(" lengthAdjust=\"spacingAndGlyphs\"", out);
+    if (piece->ink != default_ink)
+        fprintf(out, " fill=\"#%06x\"", piece->ink);
+    if (piece->attributes & THEME_BOLD)
+        fputs(" font-weight=\"bold\"", out);
+    if (piece->attributes & THEME_DIM)
+        fputs(" opacity=\"0.6\"", out);
+
+    fprintf(out, ">%s</text>\n", text.data);
+}
+
+/* How many of `most` cells form a piece.  It ends after two blanks and where foreign text begins
+ * or ends.  Invisible cells at its end are left out, so it may be empty. */
+static int piece_length(const struct cell *cell, int most) {
+    int count = 1;
+    for (int blanks = 0; count < most; count++) {
+        const struct cell *next = &cell[count];
+        if (next->rune == RUNE_RIGHT_HALF)
+            continue;
+        if (cell_look(next) != cell_look(cell))
+            break;
+        if (next->rune != ' ' && (blanks >= 2 || cell_is_foreign(next) != cell_is_foreign(cell)))
+            break;
+
+        blanks = next->rune == ' ' ? blanks + 1 : 0;
+    }
+
+    if (cell->reverse || cell->style == STYLE_STATUS)
+        return count; /* they have a background */
+    while (count > 0 && cell[count - 1].rune == ' ')
+        count--;
+    return count;
+}
+
+/* Writes the screen as an SVG picture: piece by piece its background, its thin, thick and solid
+ * strokes, and its text. */
+static void write_svg(const struct cells *cells, enum theme theme, FILE *out) {
+    const struct theme_look plain = { THEME_DEFAULT, THEME_DEFAULT, 0 };
+    const int width = 2 * MARGIN + cells->cols * CELL_WIDTH;
+    const int height = 2 * MARGIN + cells->rows * CELL_HEIGHT;
+    fprintf(
+        out,
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" width=\"%d\" "
+        "height=\"%d\" font-family=\"ui-monospace,Menlo,Consolas,'DejaVu Sans Mono',monospace\" "
+        "font-size=\"15\" fill=\"#%06x\">\n"
+        "<style>path{fill:none}</style>\n"
+        "<rect width=\"100%%\" height=\"100%%\" rx=\"8\" fill=\"#%06x\"/>\n",
+        width, height, width, height, theme_ink(theme, plain), theme_paper(theme, plain));
+
+    for (int at = 0; at < cells->rows * cells->cols; at++) {
+        const int row = at / cells->cols, col = at % cells->cols;
+        const struct cell *cell = &cells->cell[row][col];
+        const struct theme_look look = theme_look(theme, DEPTH_256, (enum style)cell->style);
+        /* A cell's own reverse video cancels that of its style. */
+        const bool reverse = ((look.attributes & THEME_REVERSE) != 0) != cell->reverse;
+        const uint32_t ink = theme_ink(theme, look), paper = theme_paper(theme, look);
+        struct svg_piece piece = {
+            .cell = cell,
+            .count = piece_length(cell, cells->cols - col),
+            .x = MARGIN + col * CELL_WIDTH,
+            .y = MARGIN + row * CELL_HEIGHT,
+            .ink = reverse ? paper : ink,
+            .attributes = look.attributes,
+        };
+        if (piece.count == 0)
+            continue;
+
+        if (reverse || look.bg != THEME_DEFAULT) {
+            fprintf(out, "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"#%06x\"/>\n",
+                    piece.x, piece.y, piece.count * CELL_WIDTH, CELL_HEIGHT, reverse ? ink : paper);
+        }
+
+        /* These are all the widths that `strokes` has. */
+        write_strokes(&piece, 1, out);
+        write_strokes(&piece, 3, out);
+        write_strokes(&piece, CELL_WIDTH, out);
+        write_text(&piece, theme_ink(theme, plain), out);
+        /* Go on behind the piece; the loop adds the last 1. */
+        at += piece.count - 1;
+    }
+
+    fputs("</svg>\n", out);
+}
+
+void picture_write(const struct cells *cells, enum picture_format format, enum theme theme,
+                   FILE *out) {
+    if (format == PICTURE_SVG) {
+        write_svg(cells, theme, out);
+    } else if (format == PICTURE_ANSI) {
+        ansi_write(cells, theme, out);
+    } else {
+        for (int row = 0; row < cells->rows; row++) {
+            char line[CELLS_ROW_BYTES];
+            cells_row_text(cells, row, line, sizeof line);
+            fprintf(out, "%s\n", line);
+        }
+    }
+}
+
+bool picture_format(const char *path, enum picture_format *out) {
+    const char *dot = strrchr(path, '.');
+    /* A dot that begins the file's name, as in ".svg", is no extension. */
+    if (dot == NULL || dot == path || dot[-1] == '/')
+        return false;
+    if (text_equal(dot, ".txt"))
+        *out = PICTURE_TEXT;
+    else if (text_equal(dot, ".ans"))
+        *out = PICTURE_ANSI;
+    else if (text_equal(dot, ".svg"))
+        *out = PICTURE_SVG;
+    else
+        return false;
+
+    return true;
+}

@@ -1,0 +1,48 @@
+/* Carries out the user's commands on the cluster. */
+#include "tui/model/action.h"
+
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/network/network.h"
+#include "core/trace/command.h"
+#include "runtime/session/engine.h"
+#include "tui/model/status_message.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/ingest.h"
+#include "tui/model/journal.h"
+#include "tui/model/lesson.h"
+#include "tui/model/limits.h"
+#include "tui/model/playback.h"
+
+bool act_prepare(struct dashboard *d) {
+    if (!dashboard_may_act(d))
+        return false;
+
+    if (d->playhead->past)
+        past_leave(d);
+    return true;
+}
+
+void act_on_ring(struct dashboard *d, const struct command *commands, int count) {
+    REQUIRE(!d->playhead->past);
+
+    lesson_before_act(d, commands, count);
+    for (int i = 0; i < count; i++)
+        journal_add_command(d, &commands[i]);
+    engine_submit(&d->session->engine, commands, count);
+
+    if (d->answer[0] == '\0') {
+        struct text command = text_local(ANSWER_BYTES);
+        command_print(commands, &command);
+        answer_with(d, "%s", command.data);
+        d->answer_echo = true;
+    }
+
+    intake_events(d); /* the next key must see the effect: `K` twice, `k` then `r` */
+}
+
+void act_on_node(struct dashboard *d, enum command_kind kind, uint8_t node) {
+    struct command command = command_for(kind, set_of(node));
+    act_on_ring(d, &command, 1);
+}

@@ -1,0 +1,49 @@
+/* Finds and reads the small files in the user's XDG folders. */
+#include "tui/model/xdg_file.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "core/base/text.h"
+
+void small_file_find(struct small_file *self, const char *variable, const char *usual,
+                     const char *name) {
+    const char *folder = getenv(variable);
+    struct text path = text_in(self->path, sizeof self->path);
+    if (folder != NULL && *folder == '/') /* XDG says to ignore a relative path */
+        usual = "";
+    else
+        folder = getenv("HOME");
+    if (folder == NULL || *folder != '/')
+        return;
+
+    text_add(&path, folder);
+    text_addf(&path, "%s/ringleader/%s", usual, name);
+    if (path.cut)
+        self->path[0] = '\0';
+}
+
+const char *small_file_read(struct small_file *self) {
+    struct stat status;
+    self->end = self->bytes;
+    if (stat(self->path, &status) != 0)
+        return errno == ENOENT || errno == ENOTDIR ? NULL : strerror(errno);
+    if (!S_ISREG(status.st_mode))
+        return "it is not a file";
+    if (status.st_size > FILE_BYTES_MAX)
+        return "it is too large";
+
+    const int fd = open(self->path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    const ssize_t count = fd >= 0 ? read(fd, self->bytes, sizeof self->bytes) : -1;
+    const char *wrong = count < 0 ? strerror(errno) : NULL;
+    if (fd >= 0)
+        close(fd);
+    if (count > 0)
+        self->end += count;
+
+    return wrong;
+}

@@ -1,0 +1,180 @@
+/* The menus that start a cluster.  The library has the scenarios: built-in lessons and failures,
+ * and the user's own files.  A choice there, or among the elections, starts a new run in place of
+ * this one.  The second world runs beside the first and gets the same faults, for comparison. */
+#include "tui/pages/menu_examples.h"
+
+#include <glob.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "core/base/error.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/election/quorum.h"
+#include "core/scenario/setting.h"
+#include "core/trace/subject.h"
+#include "runtime/io/builtin.h"
+#include "runtime/session/catalog.h"
+#include "runtime/session/comparison.h"
+#include "runtime/session/setup.h"
+#include "runtime/session/subject_session.h"
+#include "runtime/threads/sys.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/limits.h"
+#include "tui/model/next_run.h"
+#include "tui/model/progress.h"
+#include "tui/model/compare_mode.h"
+#include "tui/pages/page_menu.h"
+#include "tui/pages/page_prompt.h"
+#include "tui/subject_tui.h"
+#include "tui/widgets/touch.h"
+
+static char sources[MENU_ROWS_MAX][TYPED_BYTES]; /* what each row opens */
+
+static void open_scenario(struct dashboard *d, const struct menu *menu) {
+    next_open(d, sources[menu->at]);
+}
+
+/* Adds a row for a scenario, with `mark` before its name, if it matches `search`.  *section is
+ * the heading of the previous row; a new heading is added when it changes.  Returns false only
+ * if the menu is full: a heading, the row and a closing note must fit. */
+static bool add_row(struct menu *menu, const char *search, const struct builtin *scenario,
+                    const char *mark, const char **section) {
+    const char *text = text_temp("%s\n%s\n%s", scenario->name, scenario->title, scenario->section);
+    if (*search != '\0' && text_find(text, strlen(text), search) < 0)
+        return true;
+    if (menu->count + 3 > MENU_ROWS_MAX)
+        return false;
+    if (!text_equal(*section, scenario->section))
+        menu_add(menu, scenario->section, "")->kind = MENU_HEADING;
+
+    *section = scenario->section;
+    text_copy(sources[menu->count], TYPED_BYTES, scenario->name);
+    /* A touch screen lists titles; a name is only of use to somebody who can type it. */
+    if (touch_is_on() && scenario->title[0] != '\0')
+        menu_add(menu, mark + strspn(mark, " "), scenario->title);
+    else
+        menu_add(menu, text_temp("%s %s", mark, scenario->name), scenario->title);
+    return true;
+}
+
+/* Adds the *.ring files of the working directory that match `search`.  A comment in a file's
+ * first line is its title. */
+static void add_own_files(struct menu *menu, const char *search) {
+    const char *section = "";
+    glob_t files;
+    if (glob("*.ring", 0, NULL, &files) != 0)
+        return;
+
+    for (size_t i = 0; i < files.gl_pathc; i++) {
+        const char *path = files.gl_pathv[i];
+        char line[sizeof(struct menu_row)] = "";
+        struct stat status;
+        size_t length;
+        /* Pass over all but readable regular files whose name fits. */
+        if (strlen(path) >= TYPED_BYTES || stat(path, &status) != 0 || !S_ISREG(status.st_mode) ||
+            setup_read(path, line, sizeof line - 1, &length) != EXIT_HOLDS)
+            continue;
+
+        /* Keep the first line if it is a comment, and else nothing; the title follows the "# ". */
+        line[line[0] == '#' ? strcspn(line, "\r\n") : 0] = '\0';
+        const struct builtin scenario = { path, text_temp("%s", line + strspn(line, "# ")),
+                                          .section = "your files" };
+        if (add_row(menu, search, &scenario, " ", &section))
+            continue;
+
+        menu_add(menu, "  more files: search with /", "")->kind = MENU_NOTE;
+        break;
+    }
+
+    globfree(&files);
+}
+
+/* Fills the library with the scenarios that match `search`.  The cursor starts on the first that
+ * is not done, or else on the first row below the heading. */
+static void fill(struct menu *menu, const char *search) {
+    const char *section = "";
+    const int next = progress_next_lesson();
+    int at = 0;
+
+    for (int i = 0; i < builtin_count; i++) {
+        const bool done = progress_has(&builtins[i]);
+        const char *mark = done ? "✓" : " ";
+        if (!sys_has_processes() && text_equal(builtins[i].section, "exercises"))
+            continue; /* they need a student's program */
+        add_row(menu, search, &builtins[i], i == next ? "▸" : mark, &section);
+        /* Without a search, the row that was just added is this scenario's.  Row 0 is a heading,
+         * so 0 can stand for "none yet". */
+        if (at == 0 && !done && *search == '\0')
+            at = menu->count - 1;
+    }
+
+    add_own_files(menu, search);
+    if (menu->count == 0)
+        menu_add(menu, "no match", "")->kind = MENU_NOTE;
+    /* Else row 1, below the first heading; or row 0 if the note is all there is. */
+    menu->at = at > 0 ? at : menu->count > 1;
+}
+
+void menu_library(struct dashboard *d) {
+    menu_open(d, "library: ✓ done, ▸ next", open_scenario, fill);
+}
+
+static void add_gallery(struct menu *menu) {
+    for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
+        menu_add(menu, gallery[i].name, gallery[i].title);
+}
+
+/* Restarts the run with the chosen election.  Row 0 is the built-in one, which needs no program. */
+static void choose_election(struct dashboard *d, const struct menu *menu) {
+    struct settings over;
+    struct statement_error error;
+    /* The name is one of our own, so the error is not looked at. */
+    settings_init(&over);
+    settings_set(&over, SETTING_PROGRAM, menu->at == 0 ? "none" : gallery[menu->at - 1].name,
+                 &error);
+    next_again(d, &over);
+}
+
+void menu_elections(struct dashboard *d) {
+    /* choose_election() relies on the order of the rows. */
+    struct menu *menu =
+        menu_open(d, "restart with another election algorithm", choose_election, NULL);
+    menu_add(menu, "ringleader", "The built-in ring election, with a quorum and leases.");
+    add_gallery(menu);
+}
+
+/* Starts the chosen world; a row's name is an argument of the `:beside` command.  The last row
+ * instead opens the prompt, for the user to type one. */
+static void choose_world(struct dashboard *d, const struct menu *menu) {
+    struct settings over;
+    struct statement_error error;
+    /* The names are our own, so the error is not looked at. */
+    if (menu->at == menu->count - 1)
+        prompt_begin(d, "beside ");
+    else if (second_run_parse(&over, menu->row[menu->at].name, &error))
+        worlds_choose(d, &over);
+}
+
+static void offer_simulated(struct menu *menu) {
+    for (int i = 0; i < QUORUM_COUNT; i++)
+        menu_add(menu, text_temp("quorum %s", quorum_table[i].name),
+                 text_temp("The built-in election: %s", quorum_table[i].help));
+    add_gallery(menu);
+}
+
+void menu_worlds(struct dashboard *d) {
+    const struct subject *subject = d->session->header.subject;
+    const struct catalog *catalog = subject_session_of(subject)->catalog;
+    struct menu *menu =
+        menu_open(d, "choose a second cluster; it gets the same faults", choose_world, NULL);
+
+    for (int i = 0; catalog != NULL && catalog->entries[i].name != NULL; i++)
+        menu_add(menu, catalog->entries[i].name, catalog->entries[i].title);
+    if (!subject->runs_in_real_time)
+        offer_simulated(menu);
+
+    menu_add(menu, subject_phrase(subject, PHRASE_OTHER_CLUSTER),
+             !sys_has_processes() ? "Type its settings: lease 4s, nodes 3"
+                                  : subject_phrase(subject, PHRASE_OTHER_CLUSTER_HELP));
+}

@@ -1,0 +1,31 @@
+/* Times and votes as the main page shows them. */
+#include "tui/pages/panel_format.h"
+
+#include <sys/stat.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/describe/compact.h"
+#include "core/trace/state.h"
+#include "tui/draw/cells.h"
+
+struct short_text figure_time(int64_t us) {
+    if (us >= US_PER_S)
+        return words_duration(us);
+    return short_format("0.%d s", us > 0 ? (int)(us / (US_PER_S / 10)) : 0);
+}
+
+struct short_text figure_outage(int64_t us) {
+    return us < 1000 * US_PER_S ? short_seconds(time_max(us, 0)) : words_duration(us);
+}
+
+struct short_text figure_dots(int votes, int need) {
+    votes = clamp(votes, 0, need);
+    return short_format("%.*s%.*s", votes, "●●●●●●●●●●", need - votes, "○○○○○○○○○○");
+}
+
+struct short_text figure_votes(const struct state *state, struct node_set voters) {
+    return short_format("%u of %u votes", state_votes(state, voters),
+                        set_count(state_voters(state)));
+}

@@ -1,0 +1,44 @@
+/* The names of keys. */
+#include "tui/terminal/keycodes.h"
+
+#include <string.h>
+
+#include "core/base/text.h"
+
+const struct code_name code_names[] = { { "Enter", CODE_ENTER },
+                                        { "Esc", CODE_ESC },
+                                        { "Space", ' ' },
+                                        { "Tab", CODE_TAB },
+                                        { "Backspace", CODE_BACKSPACE },
+                                        { "WheelUp", CODE_WHEEL_UP },
+                                        { "WheelDown", CODE_WHEEL_DOWN },
+                                        { "Other", CODE_OTHER },
+#define X(symbol, name, curses) { name, CODE_##symbol },
+                                        FUNCTION_KEYS(X)
+#undef X
+};
+
+struct short_text code_name(int code) {
+    for (int i = 0; i < CODE_NAME_COUNT; i++) {
+        if (code_names[i].code == code)
+            return short_format("%s", code_names[i].name);
+    }
+
+    /* A control character is its letter less 64 ('@'). */
+    return code < ' ' ? short_format("^%c", code + '@') : short_format("%c", code);
+}
+
+int code_by_name(const char *name, size_t length) {
+    /* A printable character is its own name and code; "^A" to "^_" are the control characters. */
+    if (length == 1 && *name > ' ' && *name <= '~')
+        return *name;
+    if (length == 2 && *name == '^' && name[1] >= 'A' && name[1] <= '_')
+        return CONTROL(name[1]);
+
+    for (int i = 0; i < CODE_NAME_COUNT; i++) {
+        if (strlen(code_names[i].name) == length && memcmp(code_names[i].name, name, length) == 0)
+            return code_names[i].code;
+    }
+
+    return CODE_NONE;
+}

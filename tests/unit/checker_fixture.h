@@ -1,0 +1,64 @@
+/* Traces written by hand (trace_fixture.h), each line with the violations that it causes:
+ *
+ *     0 A wins term 1 until 100
+ *     99 B wins term 2 => S2
+ *
+ * A violation is shown by its name.  The line `details` gives the words of the last ones, and
+ * `when` the time at which the very last began. */
+#pragma once
+
+#include "core/base/text.h"
+#include "core/checker/monitor.h"
+#include "core/checker/violations.h"
+#include "core/trace/event.h"
+#include "core/trace/property.h"
+
+#include "unit/trace_fixture.h"
+
+#define LIVENESS (1u << PROPERTY_L1 | 1u << PROPERTY_L2 | 1u << PROPERTY_L3)
+
+static struct monitor monitor;
+static struct text *found;
+static char details[VIOLATIONS_MAX * EVENT_TEXT_BYTES];
+static int64_t violated_us; /* when the last violation began */
+
+static inline void note_violation(struct event_sink *sink, const struct event *event) {
+    static struct text words;
+    if (event->kind != EVENT_VIOLATION || found == NULL)
+        return;
+    assert_true(event->t_us <= trace.now_us);
+    violated_us = event_violated_us(event);
+    if (found->length == 0)
+        words = text_in(details, sizeof details);
+    text_addf(&words, "%s%s", found->length > 0 ? " | " : "", event->detail);
+    text_addf(found, "%s%s", found->length > 0 ? " " : "", property_code(event->property));
+}
+
+static inline void put_to_monitor(const struct event *event) {
+    monitor_event(&monitor, event);
+}
+
+/* Judges these properties from the beginning, by trace.header as it is now. */
+static inline void judge_from_start(uint32_t properties) {
+    static struct event_sink sink = { note_violation };
+    monitor_init(&monitor, &trace.header, &sink);
+    monitor.judged = properties;
+}
+
+static inline void judge(const char *line, struct text *out) {
+    found = out;
+    line = take_time(line);
+    if (*line == '\0')
+        monitor_time(&monitor, trace.now_us);
+    else if (text_equal(line, "details"))
+        text_add(out, details);
+    else if (text_equal(line, "when"))
+        text_addf(out, "%lld us", (long long)violated_us);
+    else
+        put_line(line);
+
+    found = NULL;
+}
+
+/* One line, made as by printf(). */
+#define JUDGE(...) STORY(judge, text_temp(__VA_ARGS__))

@@ -1,0 +1,376 @@
+/* deep: more random cases. */
+/* Every event and every state of a node has an answer to "why?", with its numbers.  trace_rig.h
+ * explains the notation.  With five nodes and quorum majority L is 275 and P 280.556. */
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
+#include "core/describe/view.h"
+#include "core/describe/explanation.h"
+#include "core/describe/explanation_event.h"
+#include "core/describe/explanation_node.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
+#include "core/trace/subject_trace.h"
+#include "systems/subject/trace/component.h"
+#include "systems/subject/trace/configuration.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/health.h"
+#include "systems/subject/trace/log_search.h"
+
+#include "unit/trace_fixture.h"
+
+static struct state ring;
+static struct why why;
+
+static void fold(const struct event *event) {
+    state_event(&ring, event);
+}
+
+static void unstarted(uint8_t nodes, enum quorum_policy policy) {
+    trace_begin(config_of(nodes, policy, (struct timers){ 0 }), fold);
+    state_init(&ring, &trace.header);
+}
+
+static void five(enum quorum_policy policy) {
+    unstarted(5, policy);
+    put_line("ABCDE start");
+}
+
+static void ask(const struct event *event, const struct event *cause, const struct event *sent) {
+    why_event(&ring, &(struct why_case){ .event = event, .cause = cause, .sent = sent }, &why);
+}
+
+/* The event of a line about one node, which is not added to the state. */
+static struct event event(const char *text) {
+    char *line = text_temp("%s", take_time(text));
+    const uint8_t node = node_of(next_word(&line));
+    const char *verb = next_word(&line);
+    return event_of(node, verb, line, &(int64_t){ 0 });
+}
+
+static bool has(enum why_kind kind) {
+    for (int i = 0; i < why.count; i++) {
+        if (why.line[i].kind == kind && why.line[i].text[0] != '\0')
+            return true;
+    }
+    return false;
+}
+
+static void fail_with_answer(const char *problem) {
+    for (int i = 0; i < why.count; i++) {
+        print_error("%-8s %s\n", why_kind_info[why.line[i].kind].label, why.line[i].text);
+    }
+    fail_msg("%s", problem);
+}
+
+static void says(enum why_kind kind, const char *text) {
+    for (int i = 0; i < why.count; i++) {
+        if (why.line[i].kind == kind && text_matches(why.line[i].text, text))
+            return;
+    }
+    fail_with_answer(text_temp("no line `%s %s`", why_kind_info[kind].label, text));
+}
+
+/* ---- why a node does not lead ---- */
+
+/* A line of a trace, or a time and `why NODE`, which shows the first line of the answer. */
+static void step(const char *line, struct text *out) {
+    line = take_time(line);
+    if (!take(&line, "why")) {
+        put_line(line);
+        return;
+    }
+    static struct view view; /* large */
+    view_init(&view, &trace.header, &ring);
+    why_node(&view, node_of(line), trace.now_us, &why);
+    assert_true((has(WHY_IS_HELD) || has(WHY_IS_FAILED)) && has(WHY_IS_WHAT_IF));
+    text_add(out, why.line[0].text);
+}
+
+TEST(a_node_has_an_answer_at_each_stage_of_an_election) {
+    unstarted(5, QUORUM_MAJORITY);
+    STORY(step,
+          "0 why A => A does not lead: it waits for the common start\n"
+          "0 ABCDE start\n"
+          "0 why B => B does not lead yet: it is free to vote, and is about to start a pre-vote\n"
+          "0 A campaigns\n"
+          "0 A sends pre-vote to B\n"
+          "40 why A => A does not lead yet: it started a pre-vote 40 ms ago\n"
+          "40 A is elected in term 1\n"
+          "40 AB vote for A in term 1\n"
+          "40 why A => A does not lead yet: it requests votes in term 1, has 2 of 5 and "
+          "needs 3\n"
+          "50 A wins term 1 by ABC until 300, bound 320\n"
+          "61 why A => A leads in term 1 for another 239 ms, by the votes of A, B and C\n"
+          "200 why B => B does not lead: it follows A, the leader of term 1, and its vote is valid "
+          "for another 120 ms\n"
+          "307 why A => A does not lead: its lease of term 1 expired 7.0 ms ago\n"
+          "307 A is follower in term 1\n"
+          "315 why A => A does not lead yet: it is free to vote, and lets others try first; its "
+          "own pre-vote starts in 5.0 ms\n");
+}
+
+TEST(so_has_one_that_is_paused_dead_or_revived) {
+    five(QUORUM_MAJORITY);
+    STORY(step,
+          "50 A wins term 1 by ABCDE until 300\n"
+          "60 A pauses\n"
+          "270 why A => A still leads in term 1, although it is paused: its lease is valid for "
+          "another 30 ms\n"
+          "270 B stops\n"
+          "520 why A => A does not lead: it was paused 460 ms ago\n"
+          "520 why B => B does not lead: it went down 250 ms ago\n"
+          "520 B starts in term 1, voted A, until 800\n"
+          "740 why B => B does not lead: its vote for A, from before it was killed, may be valid "
+          "for another 60 ms\n");
+}
+
+/* ---- why something happened ---- */
+
+TEST(a_bound_node_does_not_vote_and_says_when_it_would_have) {
+    five(QUORUM_MAJORITY);
+    STORY(step, "10 A wins term 1 by ABCDE, bound 300");
+    const struct event came = event("296 D gets heartbeat from C, term 2");
+    struct event on = event("296 D sends C's heartbeat to E, term 2");
+    on.why = WHY_NOT_FREE;
+    why_event(&ring, &(struct why_case){ .event = &came, .sent = &came, .answer = &on }, &why);
+    says(WHY_IS_FAILED, "free to vote: D's vote for A is valid for another 4.0 ms");
+    says(WHY_IS_WHAT_IF, "4.0 ms later D would be free to vote, and would have voted for it");
+    says(WHY_IS_SO, "it does not vote for it, but still passes it on");
+}
+
+TEST(a_skip_names_what_is_in_the_way) {
+    five(QUORUM_MAJORITY);
+    struct event skip = blank_event(EVENT_SKIP, B);
+    put_line("cut B > C");
+    skip.skipped = C;
+    ask(&skip, NULL, NULL);
+    says(WHY_IS_SO, "the link from B to C is cut, so the message is lost");
+    skip.node = C;
+    skip.skipped = B;
+    ask(&skip, NULL, NULL);
+    says(WHY_IS_SO, "the link from B to C is cut, so the answer is lost");
+    put_line("B stops");
+    ask(&skip, NULL, NULL);
+    says(WHY_IS_SO, "B is down");
+}
+
+TEST(a_candidacy_long_after_the_last_vote_blames_no_single_heartbeat) {
+    five(QUORUM_MAJORITY);
+    STORY(step, "10 A wins term 1 by ABCDE");
+    struct event candidacy = event("17000 B campaigns");
+    candidacy.why = WHY_TURN;
+    ask(&candidacy, NULL, NULL);
+    says(WHY_IS_WHAT_IF, "had it voted within the last 280 ms, [...]");
+}
+
+static void five_without(enum rule rule) {
+    five(QUORUM_MAJORITY);
+    ring.elect.broken = rule_break(ring.elect.broken, rule);
+}
+
+TEST(a_quorum_that_a_broken_rule_does_not_count_is_not_claimed) {
+    five_without(RULE_PRE_VOTE_QUORUM);
+    const struct event sent = event("500 B sends pre-vote to B, by B");
+    const struct event home = event("500 B gets pre-vote from B");
+    struct event role = event("500 B is in term 1");
+    role.role = ROLE_CANDIDATE;
+    role.why = WHY_PRE_VOTE_WON;
+    ask(&role, &home, &sent);
+    assert_null(strstr(why.line[0].text, "with a quorum"));
+    says(WHY_IS_FAILED,
+         "passed on by a quorum: 1 of 5 nodes (B) support the pre-vote, and a quorum is 3");
+    says(WHY_IS_BROKEN, "rule pre-vote-quorum is broken: a pre-vote succeeds without a quorum");
+
+    five_without(RULE_REPLY_QUORUM);
+    struct event lease = event("500 B leases term 1 by B");
+    lease.why = WHY_QUORUM_VOTED;
+    ask(&lease, NULL, NULL);
+    says(WHY_IS_FAILED, "the votes of a quorum: it has 1 of 5 votes (B), and a quorum is 3");
+    says(WHY_IS_BROKEN, "rule reply-quorum is broken: a candidate leads with too few votes");
+}
+
+TEST(nor_is_a_vote_that_was_not_given) {
+    five_without(RULE_VOTE_TIMEOUT);
+    const struct event vote = event("500 D votes for C in term 2 until 490");
+    ask(&vote, NULL, NULL);
+    says(WHY_IS_SAYS, "D votes for C in term 2 (the vote expires at once)");
+    says(WHY_IS_BROKEN, "rule vote-timeout is broken: a vote for another node expires at once");
+    says(WHY_IS_SO, "it is free to vote for another at once");
+    fold(&vote);
+    STORY(step, "500 why D => [...]");
+    says(WHY_IS_HELD, "free to vote: D is not bound by its vote for C (--break vote-timeout)");
+}
+
+TEST(every_reason_has_its_rule_and_its_conditions) {
+    five(QUORUM_MAJORITY);
+    for (enum reason reason = 0; reason < WHY_COUNT; reason++) {
+        if (reason == WHY_NONE || reason == WHY_CLOCK)
+            continue;
+        const struct event skip = blank_event(EVENT_SKIP, B);
+        struct event about = event("B sends pre-vote to C");
+        if (reason != WHY_SILENCE)
+            about.kind = EVENT_ROLE;
+        about.why = reason;
+        ask(&about, reason == WHY_SILENCE ? &skip : NULL, NULL);
+        assert_true(has(WHY_IS_HELD) || has(WHY_IS_FAILED));
+        assert_int_equal(why.rule, reason_table[reason].rule);
+    }
+}
+
+TEST(every_broken_rule_is_named_in_some_answer) {
+    for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
+        bool named = false;
+        five(QUORUM_ACTIVE);
+        ring.elect.broken = rule_break(ring.elect.broken, rule);
+        struct event about = event("A sends B's pre-vote to C");
+        about.leader = B;
+        for (about.kind = 0; about.kind < EVENT_OWN && !named; about.kind++) {
+            about.message = about.kind % 2 == 0 ? MESSAGE_PRE_VOTE : MESSAGE_HEARTBEAT;
+            for (about.why = 0; about.why < WHY_COUNT; about.why++) {
+                ask(&about, NULL, NULL);
+                named = named || has(WHY_IS_NOTE) || has(WHY_IS_BROKEN);
+            }
+        }
+        if (!named)
+            fail_msg("no answer names %s", rule_table[rule].name);
+    }
+}
+
+/* ---- no event is without an answer ---- */
+
+/* The first answer has no rule, no formula, no letter for a timer and no bare code of a property,
+ * and it still gives a reason. */
+static void check_first_answer(bool has_reasons) {
+    static const char *const unwanted[] = { "(rule ", "rule 0", " = ", "rho", "TH", "(S", "src/" };
+    static struct why plain;
+    plain = why;
+    why_make_plain(&plain);
+    assert_true(plain.count > 1 || !has_reasons);
+
+    for (const struct why_line *line = plain.line + 1; line < plain.line + plain.count; line++) {
+        assert_true(line->kind != WHY_IS_RULE && line->kind != WHY_IS_WHEN);
+        for (size_t i = 0; i < COUNT_OF(unwanted); i++) {
+            if (strstr(line->text, unwanted[i]) != NULL)
+                fail_with_answer(text_temp("`%s` is in the first answer", unwanted[i]));
+        }
+    }
+}
+
+/* Of an event that names no node of the ring there is not much to say. */
+static void check_answer(const struct event *about, const struct event *cause,
+                         const struct event *sent) {
+    const bool is_strange = about->node == NODE_NONE || about->from == NODE_NONE;
+    ask(about, cause, sent);
+    assert_true(why.line[0].kind == WHY_IS_SAYS && why.count <= WHY_LINES_MAX);
+    for (const struct why_line *line = why.line + 1; line < why.line + why.count; line++) {
+        const bool is_condition = line->kind == WHY_IS_HELD || line->kind == WHY_IS_FAILED;
+        if (line->text[0] == '\0')
+            fail_with_answer("an empty line");
+        if (is_condition && (!strstr(line->text, ": ") || strstr(line->text, " not free"))) {
+            fail_with_answer("a condition says what is asked, without a negation; then the fact");
+        }
+        if (line->kind == WHY_IS_WHAT_IF && text_starts(line->text, "if ")) {
+            fail_with_answer("the label says `what if` already");
+        }
+    }
+    const bool has_reasons = has(WHY_IS_HELD) || has(WHY_IS_FAILED) || has(WHY_IS_SO);
+    check_first_answer(has_reasons);
+    if (has(WHY_IS_RULE) && has(WHY_IS_SOURCE) && (has_reasons || is_strange))
+        return;
+    fail_with_answer("the rule, the source or the reasons are missing");
+}
+
+static void check_with_each_cause(const struct event *about) {
+    struct event cause = blank_event(EVENT_DELIVER, about->node), sent = blank_event(EVENT_SEND, B);
+    cause.message = sent.message = MESSAGE_HEARTBEAT;
+    cause.from = sent.from = B;
+    cause.to = sent.to = about->node == NODE_NONE ? A : about->node;
+    cause.origin = sent.origin = C;
+    sent.votes = nodes_of("BC");
+    check_answer(about, NULL, NULL);
+    check_answer(about, &cause, NULL);
+    check_answer(about, &cause, &sent);
+    sent.origin = sent.to;
+    check_answer(about, &cause, &sent);
+    cause.kind = EVENT_SKIP;
+    check_answer(about, &cause, NULL);
+}
+
+/* Returns how many values the member has that shares its byte with `work_kind`. */
+static unsigned variants_of(enum system_event_kind kind) {
+    if (kind == SYSTEM_EVENT_SERVED || kind == SYSTEM_EVENT_APP_STATUS)
+        return 2; /* a bool */
+    if (kind == SYSTEM_EVENT_ACTION)
+        return ACTION_STAGE_COUNT;
+    if (kind == SYSTEM_EVENT_MANAGER || kind == SYSTEM_EVENT_SERVER)
+        return COMPONENT_CHANGE_COUNT;
+    if (kind == SYSTEM_EVENT_SETTING)
+        return SETTING_SOURCES;
+    if (kind == SYSTEM_EVENT_FENCE)
+        return FENCE_ACTION_COUNT;
+    if (kind == SYSTEM_EVENT_SEARCHED)
+        return SEARCH_RESULT_COUNT;
+    if (kind == SYSTEM_EVENT_COMPARED)
+        return COMPARISON_RESULT_COUNT;
+    return kind == SYSTEM_EVENT_WORK ? WORK_ENDS + 1 : (int)properties_in_use();
+}
+
+/* Each kind with each row of each table, and messages between all nodes or between none. */
+static void check_events_of(uint8_t node) {
+    const bool all = tries_all();
+    for (unsigned i = 0; subjects_event((int)i / DROP_COUNT) != NULL; i++) {
+        const unsigned row = i % DROP_COUNT;
+        const unsigned kind = i / DROP_COUNT;
+        struct event about =
+            kind < EVENT_OWN ? blank_event(kind, node) : blank_system_event(kind - EVENT_OWN, node);
+        about.reason = row;
+        about.why = row % WHY_COUNT;
+        about.property = row % (int)properties_in_use();
+        if (about.kind == EVENT_OWN)
+            system_event(&about)->work_kind = row % variants_of(system_event_kind(&about));
+        about.term = 1 + row % 3;
+        about.leader = row % 6 == 5 ? NODE_NONE : row % 6;
+        about.accepted = about.met = row % 2 == 0;
+        if (about.kind == EVENT_COMMAND) {
+            about.command =
+                (struct command){ row % COMMAND_OWN, .from = NODE_NONE, .to = NODE_NONE };
+        } else
+            text_copy(about.detail, sizeof about.detail, "some words");
+        check_with_each_cause(&about);
+
+        const bool is_message = about.kind >= EVENT_SEND && about.kind <= EVENT_SKIP;
+        for (unsigned k = 0; k < MESSAGE_COUNT * 5; k++) {
+            if (!all && !is_message && (k + row) % 7 != 0)
+                continue;
+            about.message = k % MESSAGE_COUNT;
+            about.origin = k / MESSAGE_COUNT;
+            about.from = node == NODE_NONE ? A : node;
+            about.to = (about.from + 1 + about.origin) % 5;
+            check_with_each_cause(&about);
+        }
+    }
+}
+
+TEST(every_event_has_an_answer) {
+    for (enum quorum_policy policy = 0; policy < QUORUM_COUNT; policy++) {
+        five(policy);
+        STORY(step, "10 A wins term 1 by ABCDE\n20 kill E\n20 E stops");
+        if (policy == QUORUM_ACTIVE)
+            put_line("list 2 ABCD");
+        check_events_of(A);
+        check_events_of(D);
+        check_events_of(NODE_NONE);
+    }
+    unstarted(5, QUORUM_MAJORITY);
+    check_events_of(B);
+}

@@ -1,0 +1,184 @@
+/* L1 on graphs that are made up: what the depth-first search finds is held against the plain
+ * definitions, computed from the longest paths between all pairs of states. */
+#include "harness/model_checker/search.h"
+#include "harness/model_checker/search_election.h"
+#include "harness/model_checker/search_graph.h"
+#include "harness/model_checker/search_liveness.h"
+#include "core/base/rng.h"
+
+#include "unit/model_checker_fixture.h"
+
+enum { STATES = 9, NO_PATH = -100000, CHAIN = 2 * POLL_STEPS };
+
+static struct graph {
+    int ticks[STATES][STATES]; /* of the move, or NO_PATH */
+    bool leaderless[STATES], leaves[STATES];
+    uint8_t bound_ticks;
+} graph;
+
+static void add(struct successors *out, uint32_t state, int ticks) {
+    const bool leaderless = state >= STATES || graph.leaderless[state];
+    memcpy(out->states + out->used, &state, sizeof state);
+    successors_add(out, (struct successor){ .bytes = sizeof state,
+                                            .ticks = (uint8_t)ticks,
+                                            .flags = leaderless ? STATE_LEADERLESS : 0,
+                                            .bound_ticks = graph.bound_ticks });
+}
+
+static void start(void *context, uint32_t index, struct successors *out) {
+    add(out, context != NULL ? STATES : index, 0);
+}
+
+/* Beyond the graph's states there is one long cycle. */
+static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool alone,
+                             struct successors *out) {
+    uint32_t from;
+    memcpy(&from, state, bytes);
+    if (from >= STATES)
+        add(out, from + 1 == STATES + CHAIN ? STATES : from + 1, 1);
+    for (uint32_t to = 0; from < STATES && to < STATES; to++) {
+        if (graph.ticks[from][to] >= 0)
+            add(out, to, graph.ticks[from][to]);
+    }
+    if (from < STATES && graph.leaves[from])
+        successors_add(out, (struct successor){ 0 });
+    return EXPANDED;
+}
+
+static const struct model model = { .starts = STATES,
+                                    .successors_max = STATES + 1,
+                                    .bytes_max = sizeof(uint32_t),
+                                    .keep_edges = true,
+                                    .start = start,
+                                    .expand = expand };
+static const struct search_limits ample = { .jobs = 1,
+                                            .states_max = 1 << 20,
+                                            .memory_max = 1 << 26 };
+
+static uint32_t state_at(const struct search_path *path, uint32_t step) {
+    uint32_t state = step == 0 ? path->start : 0;
+    while (step > 0 && search_fingerprint(&state, sizeof state) != path->fingerprint[step - 1])
+        state++;
+    return state;
+}
+
+static void make_up(struct rng *chance) {
+    graph.bound_ticks = (uint8_t)rng_below(chance, 12);
+    for (int a = 0; a < STATES; a++) {
+        graph.leaderless[a] = rng_below(chance, 4) == 0;
+        graph.leaves[a] = rng_below(chance, 20) == 0;
+        for (int b = 0; b < STATES; b++)
+            graph.ticks[a][b] =
+                rng_below(chance, b > a ? 4 : 25) == 0 ? (int)rng_below(chance, 4) : NO_PATH;
+    }
+}
+
+/* Sets the kind of livelock, and what the statistics say without a cycle. */
+static struct explore_liveness by_definition(struct livelock *out) {
+    struct explore_liveness stats = { 0 };
+    int far[STATES][STATES]; /* Floyd and Warshall */
+    bool unstable[STATES];
+    memcpy(far, graph.ticks, sizeof far);
+    for (int i = 0; i < STATES * STATES * STATES; i++) {
+        const int via = i / STATES / STATES, a = i / STATES % STATES, b = i % STATES;
+        if (far[a][via] >= 0 && far[via][b] >= 0 && far[a][via] + far[via][b] > far[a][b])
+            far[a][b] = far[a][via] + far[via][b];
+    }
+    memcpy(unstable, graph.leaderless, sizeof unstable);
+    for (int i = 0; i < STATES * STATES; i++)
+        unstable[i / STATES] |= far[i / STATES][i % STATES] >= 0 && graph.leaderless[i % STATES];
+    for (int a = 0; a < STATES; a++) {
+        bool leaves = graph.leaves[a];
+        for (int b = 0; b < STATES; b++)
+            leaves |= far[a][b] >= 0 && graph.leaves[b];
+        stats.unsure += unstable[a] && leaves;
+        for (int i = 0; i < STATES * STATES && !leaves; i++) {
+            const int last = i / STATES, before = last == a ? 0 : far[a][last];
+            if (unstable[last] && before >= 0 &&
+                before + graph.ticks[last][i % STATES] > stats.ticks_max)
+                stats.ticks_max = before + graph.ticks[last][i % STATES];
+        }
+    }
+    out->kind = stats.ticks_max > graph.bound_ticks ? LIVELOCK_SLOW : LIVELOCK_NONE;
+    for (int a = 0; a < STATES; a++) {
+        if (far[a][a] >= 0 && unstable[a] && out->kind != LIVELOCK_LEADERLESS)
+            out->kind = graph.leaderless[a] ? LIVELOCK_LEADERLESS : LIVELOCK_UNSTABLE;
+    }
+    return stats;
+}
+
+TEST(random_graphs_are_judged_as_the_definitions_describe) {
+    int kinds[LIVELOCK_UNSTABLE + 1] = { 0 };
+    struct rng chance;
+    rng_init(&chance, 1);
+    for (int round = 0; round < 1500; round++) {
+        struct search_stats stats;
+        struct explore_liveness found = { 0 };
+        struct livelock livelock, expected;
+        make_up(&chance);
+        const struct explore_liveness due = by_definition(&expected);
+        struct search *search = search_run(&model, &ample, &stats);
+        search_liveness(search, false, &found, &livelock);
+        search_close(search);
+        assert_int_equal(livelock.kind, expected.kind);
+        assert_int_equal(found.unsure, due.unsure);
+        if (livelock.loop < 0)
+            assert_int_equal(found.ticks_max, due.ticks_max);
+
+        const struct search_path *path = &livelock.path;
+        int ticks = 0;
+        for (uint32_t i = 0; i < path->length; i++)
+            ticks += graph.ticks[state_at(path, i)][state_at(path, i + 1)];
+        assert_true(ticks >= 0); /* each step is a move */
+        if (livelock.kind == LIVELOCK_SLOW)
+            assert_int_equal(ticks, due.ticks_max);
+        if (livelock.loop >= 0) {
+            assert_true((uint32_t)livelock.loop < path->length);
+            assert_int_equal(state_at(path, (uint32_t)livelock.loop), state_at(path, path->length));
+        }
+        free(path->fingerprint);
+        kinds[livelock.kind]++;
+    }
+    for (int i = 0; i <= LIVELOCK_UNSTABLE; i++)
+        assert_true(kinds[i] > 0 || i == LIVELOCK_RACE);
+}
+
+static uint64_t judged;
+
+static void note_progress(const struct search_stats *stats) {
+    judged = stats->judged;
+}
+
+static bool once_it_judges(void) {
+    return judged > 0;
+}
+
+/* Returns the limit that it met. */
+static enum search_limit judge_the_long_cycle(const struct search_limits *limits) {
+    struct model cycle = model;
+    struct search_stats stats;
+    struct explore_liveness found = { 0 };
+    struct livelock livelock;
+    cycle.context = &cycle;
+    struct search *search = search_run(&cycle, limits, &stats);
+    assert_int_equal(stats.limit, LIMIT_NONE);
+    search_liveness(search, false, &found, &livelock);
+    stats = search->stats;
+    assert_true(stats.bytes <= limits->memory_max);
+    assert_int_equal(found.judged, stats.limit == LIMIT_NONE);
+    assert_int_equal(livelock.path.length, found.judged ? CHAIN : 0);
+    free(livelock.path.fingerprint);
+    search_close(search);
+    return stats.limit;
+}
+
+TEST(limits_hold_while_liveness_is_judged) {
+    struct search_limits limits = ample;
+    assert_int_equal(judge_the_long_cycle(&limits), LIMIT_NONE);
+    limits.memory_max = 18 << 20; /* for the states, but not for the stack */
+    assert_int_equal(judge_the_long_cycle(&limits), LIMIT_MEMORY);
+    limits = ample;
+    limits.progress = note_progress;
+    limits.interrupted = once_it_judges;
+    assert_int_equal(judge_the_long_cycle(&limits), LIMIT_INTERRUPT);
+}

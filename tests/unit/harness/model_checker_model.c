@@ -1,0 +1,379 @@
+/* The model of the built-in election is the election itself, whether its states are packed or not.
+ */
+#include "harness/model_checker/config.h"
+#include "harness/model_checker/explore_state.h"
+#include "harness/model_checker/moves.h"
+#include "harness/model_checker/pack.h"
+#include "harness/model_checker/reduce.h"
+#include "harness/model_checker/state_checker.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/rng.h"
+#include "core/election/membership.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/checker/safety_checker.h"
+#include "core/checker/violations.h"
+#include "core/network/elect_node.h"
+#include "core/network/frame.h"
+#include "core/network/node_clock.h"
+#include "core/network/network.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/subject.h"
+#include "runtime/session/subject_builtin.h"
+
+#include "unit/model_checker_fixture.h"
+
+/* What the model checker explores is what the simulator and the threads run.  A random walk is made
+ * on a state without reductions, and a ring does the same, message by message.  All nodes must stay
+ * equal. */
+enum { WALKS = 40, STEPS = 300, MESSAGES_MAX = 10000 };
+
+static struct explore_state explored;
+static struct move_log move_log;
+static struct ring ring;
+static struct frame frames[MESSAGES_MAX]; /* by id */
+
+static bool carry(struct ring *self, const struct frame *frame) {
+    (void)self;
+    assert_true(frame->id < MESSAGES_MAX);
+    frames[frame->id] = *frame;
+    return true;
+}
+
+static void command_node(enum command_kind kind, uint8_t node) {
+    const struct command command = {
+        .kind = kind, .who = set_of(node), .from = NODE_NONE, .to = NODE_NONE
+    };
+    ring_command(&ring, &command);
+    if (kind == COMMAND_KILL)
+        ring_kill(&ring, node);
+    if (kind == COMMAND_REVIVE)
+        ring_start(&ring, node);
+}
+
+static void mirror_fault(struct move move, uint8_t nodes) {
+    struct command command = { .kind = COMMAND_HEAL, .from = NODE_NONE, .to = NODE_NONE };
+    switch (move.kind) {
+    case MOVE_KILL:
+        command_node(COMMAND_KILL, move.a);
+        return;
+    case MOVE_REVIVE:
+        command_node(COMMAND_REVIVE, move.a);
+        return;
+    case MOVE_PAUSE:
+    case MOVE_PAUSE_BEFORE_WRITE:
+        command_node(COMMAND_PAUSE, move.a);
+        return;
+    case MOVE_RESUME:
+        command_node(COMMAND_RESUME, move.a);
+        return;
+    case MOVE_RESIGN:
+        command_node(COMMAND_RESIGN, move.a);
+        return;
+    case MOVE_PARTITION:
+        command.kind = COMMAND_PARTITION;
+        command.group_count = 2;
+        command.group[0].bits = move.a;
+        command.group[1] = set_minus(set_all(nodes), command.group[0]);
+        break;
+    case MOVE_CUT:
+        command.kind = COMMAND_CUT;
+        command.from = move.a;
+        command.to = move.b;
+        command.one_way = true;
+        break;
+    default:
+        break;
+    }
+    ring_command(&ring, &command);
+}
+
+static void duplicate(uint64_t id) {
+    struct frame copy = frames[id];
+    copy.id = ++ring.last_id;
+    (void)carry(&ring, &copy);
+}
+
+/* Before the state makes the move: then its message ids are still to be had. */
+static void mirror(struct move move, uint8_t nodes, int64_t tick_us) {
+    switch (move.kind) {
+    case MOVE_DELIVER:
+        ring_receive(&ring, &frames[explored.flight[move.a].id]);
+        return;
+    case MOVE_DOUBLE:
+        duplicate(explored.flight[move.a].id);
+        return;
+    case MOVE_LOSE:
+    case MOVE_HOLD:
+        return; /* it is delivered later, or never */
+    case MOVE_TIMER:
+        ring_time(&ring, move.a);
+        return;
+    case MOVE_LIST:
+        ring_update_membership(&ring);
+        return;
+    case MOVE_TICK:
+    case MOVE_TICK_LATE:
+        ring.now_us += move.a * tick_us;
+        return;
+    default:
+        mirror_fault(move, nodes);
+        return;
+    }
+}
+
+static void assert_same_waiting(const struct elect *a, const struct elect *b) {
+    assert_int_equal(a->waiting_count, b->waiting_count);
+    for (int i = 0; i < a->waiting_count; i++) {
+        const struct waiting *x = &a->waiting[i], *y = &b->waiting[i];
+        assert_int_equal(x->to, y->to);
+        assert_int_equal(x->deadline_us, y->deadline_us);
+        assert_int_equal(x->message.kind, y->message.kind);
+        assert_int_equal(x->message.origin, y->message.origin);
+        assert_int_equal(x->message.votes.bits, y->message.votes.bits);
+        assert_int_equal(x->message.term, y->message.term);
+        assert_int_equal(x->message.need, y->message.need);
+        assert_int_equal(x->message.sent_us, y->message.sent_us);
+    }
+}
+
+static void assert_same_node(uint8_t node) {
+    const struct elect *a = &explored.node[node].elect, *b = &ring.node[node].elect;
+    const bool up = explored.node[node].life != LIFE_DOWN;
+    assert_int_equal(up, ring.node[node].alive);
+    assert_int_equal(a->hard_state.term, ring.node[node].hard_state.term);
+    assert_int_equal(a->hard_state.voted, ring.node[node].hard_state.voted);
+    if (!up)
+        return;
+    assert_int_equal(explored.node[node].life == LIFE_PAUSED, ring.node[node].paused);
+    assert_int_equal(a->role, b->role);
+    assert_int_equal(a->follows, b->follows);
+    assert_int_equal(a->resigned, b->resigned);
+    assert_int_equal(a->vote_until_us, b->vote_until_us);
+    assert_int_equal(a->lease_us, b->lease_us);
+    assert_int_equal(a->lease_term, b->lease_term);
+    assert_int_equal(a->pre_vote_us, b->pre_vote_us);
+    assert_int_equal(a->candidate_since_us, b->candidate_since_us);
+    assert_int_equal(a->heartbeat_us, b->heartbeat_us);
+    assert_same_waiting(a, b);
+}
+
+static void assert_same_ring(const struct explore_config *config) {
+    assert_int_equal(explored.now_us, ring.now_us);
+    for (uint8_t i = 0; i < config->elect.nodes; i++)
+        assert_same_node(i);
+    if (config->elect.policy != QUORUM_ACTIVE)
+        return;
+    assert_int_equal(explored.active.members.bits, ring.active.members.bits);
+    assert_int_equal(explored.active.version, ring.active.version);
+    assert_int_equal(explored.active.pending_count, ring.active.pending_count);
+}
+
+static void walk_both(struct setup setup, uint64_t seed) {
+    struct explore_config config = config_for(setup);
+    struct rng rng;
+    struct move moves[MOVES_MAX];
+    config.channel = CHANNEL_MAX; /* the ring itself has no bound */
+    rng_init(&rng, seed);
+    explore_start(&explored, &config, 0, &move_log);
+    reduce_normalize(&explored);
+    ring_init(&ring, &config.elect);
+    ring.transport = carry;
+    /* the clocks of a ring differ on purpose; a state's start together */
+    for (uint8_t i = 0; i < setup.nodes; i++)
+        ring.node[i].clock = (struct node_clock){ .local_us = 0 };
+    for (uint8_t i = 0; i < setup.nodes; i++)
+        ring_start(&ring, i);
+    assert_same_ring(&config);
+    for (int i = 0; i < STEPS && !explored.overflow; i++) {
+        const struct move move = pick_move(&rng, moves, explore_moves(&explored, moves));
+        /* a state keeps the list only where it counts */
+        if (setup.policy != QUORUM_ACTIVE) {
+            active_init(&ring.active, setup.nodes, &config.elect.timers, config.elect.broken);
+        }
+        mirror(move, setup.nodes, config.tick_us);
+        explore_apply(&explored, move, &move_log);
+        reduce_normalize(&explored);
+        /* the state forgets votes of the dead that are outlasted; the ring does not */
+        assert_same_ring(&config);
+    }
+}
+
+TEST(the_model_and_the_ring_stay_equal) {
+    static const struct setup setups[] = {
+        RING(2, MAJORITY,
+             "3 kills, 2 pauses, 2 losses, 2 duplicates, 2 late, 2 partitions, 2 cuts, 2 resigns"),
+        RING(3, MAJORITY, "4 kills, 4 losses, 2 duplicates, 3 late, 4 resigns"),
+        RING(3, ACTIVE,
+             "6 kills, 2 pauses, 2 losses, 1 duplicate, 1 late, 2 partitions, 2 cuts, 4 resigns"),
+        RING(4, NONE,
+             "2 kills, 1 pause, 2 losses, 1 duplicate, 1 late, 2 partitions, 2 cuts, 2 resigns"),
+        RING(5, MAJORITY,
+             "3 kills, 1 pause, 1 loss, 1 duplicate, 1 late, 1 partition, 1 cut, 2 resigns"),
+        RING(3, ACTIVE, "4 kills", .broken = { "membership-delay" }),
+    };
+    for (size_t k = 0; k < COUNT_OF(setups); k++) {
+        struct setup setup = setups[k];
+        setup.full = true;
+        for (uint64_t seed = 1; seed <= WALKS; seed++)
+            walk_both(setup, seed);
+    }
+}
+
+/* S6 is judged from the tokens that exist; so none may come from nowhere. */
+TEST(a_token_that_was_never_received_is_forged) {
+    const struct message token = {
+        .kind = MESSAGE_HEARTBEAT, .from = 0, .origin = 0, .term = 3, .sent_us = 24
+    };
+    struct effects effects = { .count = 1, .v = { { .kind = EFFECT_SEND, .to = 2 } } };
+    struct message *sent = &effects.v[0].message;
+    const struct waiting waited = { .message = token, .to = 2 };
+    *sent = token;
+    sent->from = 1;
+    sent->votes = set_of(1);
+    assert_false(explore_forges(&effects, 1, &token, NULL, 0));
+    assert_false(explore_forges(&effects, 1, NULL, &waited, 1));
+    assert_false(explore_forges(&effects, 0, NULL, NULL, 0)); /* its own */
+    assert_true(explore_forges(&effects, 1, NULL, NULL, 0));
+    sent->term = 4;
+    assert_true(explore_forges(&effects, 1, &token, &waited, 1));
+    sent->term = 3;
+    sent->sent_us = 36;
+    assert_true(explore_forges(&effects, 1, &token, NULL, 0));
+    sent->kind = MESSAGE_PRE_VOTE; /* carries no vote */
+    assert_false(explore_forges(&effects, 1, NULL, NULL, 0));
+}
+
+/* A packed state means the same as the state it came from.  Random walks are made on one state that
+ * lives on, with absolute times, terms and hop numbers, and on its copy that is packed and unpacked
+ * at every step.  Both must offer the same moves, pack to the same bytes and be judged alike. */
+enum { PACKED_WALKS = 60, PACKED_STEPS = 250 };
+
+static struct explore_state kept, copy;
+static struct move_log kept_log = { .complete = true }, copy_log;
+static struct judge_safety whole; /* has seen the whole walk */
+
+static bool whole_judge_finds_one(void) {
+    struct violations found = { 0 };
+    for (int i = 0; i < kept_log.count; i++) {
+        judge_safety_event(&whole, &kept_log.event[i], &found);
+    }
+    for (int i = 0; i < found.count; i++) {
+        if (property_applies(found.v[i].property, &subject_builtin, kept.config->elect.policy))
+            return true;
+    }
+    return false;
+}
+
+/* True: the move violates something. */
+static bool make_move(struct explore_state *self, struct move move, struct move_log *log) {
+    struct judge_safety judge;
+    struct violation violation;
+    state_judge_resume(&judge, self);
+    explore_apply(self, move, log);
+    const bool violated = state_judge_move(&judge, self, log, &violation);
+    reduce_normalize(self);
+    return violated;
+}
+
+static size_t assert_same_bytes(void) {
+    uint8_t one[PACK_BYTES_MAX], other[PACK_BYTES_MAX];
+    const size_t bytes = pack_state(&kept, one);
+    assert_int_equal(pack_state(&copy, other), bytes);
+    assert_memory_equal(one, other, bytes);
+    return bytes;
+}
+
+/* False: it has ended with a violation, or beyond the bounds. */
+static bool walk(struct setup setup, uint64_t seed) {
+    const struct explore_config config = config_for(setup);
+    struct judge_safety judge;
+    struct violation violation;
+    struct rng rng;
+    rng_init(&rng, seed);
+    judge_safety_init(&whole,
+                      &(struct trace_header){ .subject = &subject_builtin, .elect = config.elect });
+    explore_start(&kept, &config, rng_next(&rng) % explore_starts(&config), &kept_log);
+    assert_false(whole_judge_finds_one());
+    state_judge_resume(&judge, &kept);
+    assert_false(state_judge_move(&judge, &kept, &kept_log, &violation));
+    reduce_normalize(&kept);
+
+    for (int step = 0; step < PACKED_STEPS; step++) {
+        uint8_t packed[PACK_BYTES_MAX];
+        unpack_state(packed, pack_state(&kept, packed), &config, &copy);
+        assert_same_bytes();
+
+        struct move moves[MOVES_MAX], copy_moves[MOVES_MAX];
+        const int count = explore_moves(&kept, moves);
+        assert_int_equal(explore_moves(&copy, copy_moves), count);
+        assert_memory_equal(moves, copy_moves, (size_t)count * sizeof moves[0]);
+
+        const struct move move = pick_move(&rng, moves, count);
+        (void)make_move(&kept, move, &kept_log);
+        const bool violated = make_move(&copy, move, &copy_log);
+        assert_int_equal(violated, whole_judge_finds_one());
+        assert_int_equal(state_judge_agreement(&copy), state_judge_agreement(&kept));
+        assert_int_equal(state_judge_bound_ticks(&copy), state_judge_bound_ticks(&kept));
+        for (uint8_t i = 0; i < setup.nodes; i++) {
+            if (kept.node[i].life != LIFE_DOWN)
+                elect_check(&kept.node[i].elect, &config.elect);
+        }
+        if (violated || assert_same_bytes() == 0)
+            return false;
+    }
+    return true;
+}
+
+TEST(a_packed_state_goes_on_like_the_one_it_came_from) {
+    static const struct setup setups[] = {
+        RING(2, MAJORITY, "3 kills, 2 losses, 2 duplicates, 2 late"),
+        RING(3, MAJORITY, "4 kills"),
+        RING(3, MAJORITY,
+             "3 kills, 2 pauses, 3 losses, 2 duplicates, 3 late, 2 partitions, 2 cuts, 3 resigns"),
+        RING(3, ACTIVE,
+             "6 kills, 1 pause, 2 losses, 1 duplicate, 1 late, 1 partition, 1 cut, 4 resigns"),
+        RING(4, ACTIVE, "8 kills"),
+        RING(3, NONE,
+             "2 kills, 1 pause, 1 loss, 1 duplicate, 1 late, 2 partitions, 1 cut, 1 resign"),
+        RING(3, MAJORITY, "2 kills, 1 pause, 1 loss, 1 duplicate, 1 late, 1 partition",
+             .drift = true),
+        RING(3, MAJORITY, "2 kills, 1 pause, 1 loss, 1 duplicate, 1 late, 1 partition, 2 resigns",
+             .hop = 1),
+        RING(3, MAJORITY, "2 kills, 1 pause, 2 losses, 1 duplicate, 1 late, 1 partition",
+             .full = true),
+        RING(3, MAJORITY, "2 kills, 1 loss", .any = true),
+        RING(5, MAJORITY,
+             "3 kills, 1 pause, 1 loss, 1 duplicate, 1 late, 1 partition, 1 cut, 2 resigns"),
+    };
+    for (size_t k = 0; k < COUNT_OF(setups); k++) {
+        for (uint64_t seed = 1; seed <= PACKED_WALKS; seed++) {
+            assert_true(walk(setups[k], seed) || setups[k].policy == QUORUM_NONE);
+        }
+    }
+}
+
+/* Without violations this would prove nothing, so there must be some. */
+TEST(broken_rules_are_judged_the_same_packed_or_not) {
+    static const char *const rules[] = {
+        "vote-once",  "vote-timeout", "wait-after-revive", "lease-within-votes", "reply-quorum",
+        "reply-term", "term-order",   "stable-storage",    "membership-delay"
+    };
+    int caught = 0;
+    for (size_t r = 0; r < COUNT_OF(rules); r++) {
+        struct setup setup =
+            RING(3, MAJORITY, "5 kills, 1 pause, 3 losses, 2 duplicates, 3 late, 2 partitions",
+                 .broken = { rules[r] });
+        if (strcmp(rules[r], "membership-delay") == 0)
+            setup.policy = QUORUM_ACTIVE;
+        bool holds = true;
+        for (uint64_t seed = 1; seed <= PACKED_WALKS; seed++)
+            holds &= walk(setup, seed);
+        caught += !holds;
+    }
+    assert_true(caught >= 5);
+}

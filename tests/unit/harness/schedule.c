@@ -1,0 +1,305 @@
+/* Schedules of aimed faults: what is drawn, its scenario, and how it shrinks. */
+#include "harness/random_faults/schedule.h"
+#include "harness/random_faults/schedule_generator.h"
+#include "harness/random_faults/schedule_script.h"
+#include "harness/random_faults/shrinker.h"
+#include "core/base/macros.h"
+#include "core/base/time.h"
+#include "core/scenario/scenario.h"
+#include "unit/schedule_fixture.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/setup.h"
+#include "unit/test.h"
+#include "core/trace/header.h"
+
+enum { SEEDS = 400 };
+
+static struct trace_header cluster_of(uint8_t members, uint8_t store_nodes) {
+    struct trace_header header = {
+        .subject = store_nodes > 0 ? &subject_service : &subject_system,
+        .elect = { .nodes = (uint8_t)(members + store_nodes),
+                   .timers.vote_timeout_us = 3 * US_PER_S },
+    };
+    system_setup(&header)->has_clients = store_nodes == 0;
+    system_setup(&header)->store_nodes = store_nodes;
+    return header;
+}
+
+/* ---- drawing ---- */
+
+TEST(every_real_form_and_moment_is_drawn_and_makes_a_valid_scenario) {
+    static struct scenario scenario;
+    const struct fault_form *form;
+    bool is_drawn[200] = { false };
+    uint64_t moments = 0;
+
+    for (uint64_t seed = 0; seed < SEEDS; seed++) {
+        const struct trace_header header = cluster_of((uint8_t)(2 + seed % 5), (uint8_t)(seed % 4));
+        const struct draw_menu menu = draw_menu_of(&header);
+        const struct schedule schedule = schedule_draw(&menu, seed);
+        struct schedule_script script;
+        struct statement_error error;
+
+        schedule_script_write(&schedule, &header, &script);
+        if (scenario_parse(script.text, strlen(script.text), "drawn", &scenario, &error, 1) > 0)
+            fail_msg("line %u: %s\n%s", error.line, error.message, script.text);
+        assert_int_equal(scenario.count, script.count);
+
+        for (int i = 0; i < schedule.count; i++) {
+            assert_true(statement_check(&scenario.line[script.strikes[i]].statement,
+                                        header.elect.nodes, &error));
+            for (int nth = 0; (form = fault_form_at(header.subject, nth)) != NULL; nth++)
+                is_drawn[nth] |= form == schedule.fault[i].form;
+            moments |= 1u << schedule.fault[i].moment;
+        }
+    }
+
+    /* What only programs have is never drawn for a real system, and neither is a step. */
+    for (int i = 0; (form = fault_form_at(&subject_system, i)) != NULL; i++)
+        assert_int_equal(is_drawn[i],
+                         form->like == NULL && (form->traits & (TRAIT_SIMULATED | TRAIT_PROGRAMS |
+                                                                TRAIT_NOT_DRAWN)) == 0);
+    assert_int_equal(moments, (2u << MOMENT_TOGETHER) - 1);
+}
+
+TEST(each_form_can_have_each_target_that_is_on_the_menu) {
+    static struct scenario scenario;
+    struct trace_header header = cluster_of(9, 0);
+    for (enum kind kind = KIND_WITNESS; kind < KIND_COUNT; kind++)
+        header.programs.kinds.declared[kind] = set_of((uint8_t)kind);
+
+    const struct trace_header service = cluster_of(3, 3);
+    const struct draw_menu menus[] = { draw_menu_of(&header), draw_menu_of(&service) };
+
+    for (int i = 0; i < 2 * DRAWN_FORMS_MAX * TARGET_COUNT; i++) {
+        const struct draw_menu *menu = &menus[i % 2];
+        const int form = i / 2 / TARGET_COUNT;
+        const enum fault_target target = (enum fault_target)(i / 2 % TARGET_COUNT);
+        struct schedule_script script;
+        struct statement_error error;
+        if ((menu->targets[form] >> target & 1) == 0)
+            continue;
+
+        const struct schedule one = { 1,
+                                      { aimed(MOMENT_SETTLED, menu->form[form]->name, target) } };
+        schedule_script_write(&one, &header, &script);
+        if (scenario_parse(script.text, strlen(script.text), "one", &scenario, &error, 1) > 0)
+            fail_msg("%s\n%s", error.message, script.text);
+    }
+}
+
+static void assert_survivable(const struct schedule *schedule) {
+    for (int i = 0; i < schedule->count; i++) {
+        const struct aimed_fault *fault = &schedule->fault[i];
+        assert_false(fault_overlaps(fault) && (i == 0 || fault_overlaps(fault - 1)));
+        if (!form_has(fault->form, TRAIT_DAMAGES))
+            continue;
+
+        assert_true(fault->target == TARGET_LEADER || fault->target == TARGET_NEXT);
+        assert_int_equal(fault->moment, MOMENT_SETTLED);
+        if (i + 1 < schedule->count)
+            assert_true(fault[1].moment == MOMENT_SETTLED && fault->form->family != FAMILY_WIPE);
+    }
+}
+
+TEST(no_schedule_and_no_part_of_one_damages_a_disk_amid_other_faults) {
+    const struct trace_header header = cluster_of(5, 0);
+    const struct draw_menu menu = draw_menu_of(&header);
+
+    for (uint64_t seed = 0; seed < SEEDS; seed++) {
+        const struct schedule schedule = schedule_draw(&menu, seed);
+        for (unsigned part = 0; part <= schedule_first(schedule.count); part++) {
+            const struct schedule kept = schedule_part(&schedule, part);
+            assert_survivable(&kept);
+        }
+    }
+}
+
+/* Returns how many drawn faults pass the test. */
+static int count_drawn(struct draw_menu menu, bool (*test)(const struct aimed_fault *)) {
+    int count = 0;
+    for (uint64_t seed = 0; seed < SEEDS; seed++) {
+        const struct schedule schedule = schedule_draw(&menu, seed);
+        for (int i = 0; i < schedule.count; i++)
+            count += test(&schedule.fault[i]);
+    }
+
+    return count;
+}
+
+static bool risks_majority(const struct aimed_fault *fault) {
+    return fault->moment != MOMENT_SETTLED || fault_victim(fault) == VICTIM_MOST;
+}
+
+TEST(a_system_that_needs_a_bootstrap_keeps_its_majority) {
+    struct trace_header header = cluster_of(3, 0);
+    assert_true(count_drawn(draw_menu_of(&header), risks_majority) > 0);
+
+    text_copy(system_setup(&header)->actions, sizeof system_setup(&header)->actions,
+              "resign bootstrap");
+    assert_int_equal(count_drawn(draw_menu_of(&header), risks_majority), 0);
+}
+
+static bool outlasts_partner(const struct aimed_fault *fault) {
+    return fault_overlaps(fault) && fault[-1].form->repair[0] != '\0' &&
+           fault->length_tenths > fault[-1].length_tenths;
+}
+
+TEST(the_first_of_two_faults_at_once_is_no_shorter_without_the_second) {
+    const struct trace_header header = cluster_of(3, 0);
+    assert_int_equal(count_drawn(draw_menu_of(&header), outlasts_partner), 0);
+}
+
+TEST(an_empty_menu_gives_an_empty_schedule) {
+    assert_int_equal(schedule_draw(&(struct draw_menu){ &subject_system, .nodes = 3 }, 1).count, 0);
+}
+
+/* Does one of the first eight seeds open with these words? */
+static bool opens_with(const struct draw_menu *menu, const char *words) {
+    const struct trace_header header = cluster_of(3, 0);
+    for (uint64_t seed = 1; seed <= 8; seed++) {
+        const struct schedule schedule = schedule_draw(menu, seed);
+        struct text told = text_local(1000);
+        schedule_describe(&schedule, &header, &told);
+        if (text_starts(told.data, text_temp("%s; after the recovery", words)))
+            return true;
+    }
+
+    return false;
+}
+
+TEST(the_first_seeds_try_each_common_fault_on_the_first_leader_and_on_a_later_one) {
+    static const char *const common[] = { "`kill leader` for 7.5 s", "`isolate leader` for 7.5 s",
+                                          "`pause leader` for 7.5 s",
+                                          "`cut leader next` for 10.5 s" };
+    const struct trace_header header = cluster_of(3, 0);
+    struct draw_menu menu = draw_menu_of(&header);
+    for (size_t i = 0; i < COUNT_OF(common); i++) {
+        assert_true(opens_with(&menu, common[i]));
+        assert_true(
+            opens_with(&menu, text_temp("`resign leader`; after the recovery, %s", common[i])));
+    }
+
+    menu.targets[0] = 0; /* no more `kill` */
+    assert_false(opens_with(&menu, common[0]));
+}
+
+TEST(the_first_seeds_of_a_service_also_strike_its_store) {
+    const struct trace_header header = cluster_of(3, 1);
+    const struct draw_menu menu = draw_menu_of(&header);
+
+    assert_true(opens_with(&menu, "`pause leader` for 7.5 s"));
+    assert_true(opens_with(&menu, "`pause store` for 7.5 s"));
+    assert_true(opens_with(&menu, "`isolate store` for 7.5 s"));
+    assert_true(opens_with(&menu, "`kill store` for 7.5 s"));
+}
+
+/* ---- the scenario ---- */
+
+TEST(a_fault_that_the_node_may_undo_is_told_with_its_longest_time) {
+    const struct trace_header header = cluster_of(3, 0);
+    const struct schedule one = { 1, { aimed(MOMENT_SETTLED, "server-crash", TARGET_LEADER) } };
+    struct text told = text_local(100);
+
+    schedule_describe(&one, &header, &told);
+    assert_string_equal(told.data, "`crash-server leader` for at most 6.0 s");
+}
+
+static struct schedule four_faults(void) {
+    return (struct schedule){ 4,
+                              { aimed(MOMENT_SETTLED, "resign", TARGET_LEADER),
+                                aimed(MOMENT_SETTLED, "kill", TARGET_LEADER),
+                                aimed(MOMENT_TAKEOVER, "pause", TARGET_LEADER),
+                                aimed(MOMENT_RETURN, "cut-one-way", TARGET_LEADER) } };
+}
+
+TEST(an_episode_repairs_all_its_faults_before_it_expects_anything) {
+    const struct trace_header header = cluster_of(3, 0);
+    const struct schedule all = four_faults();
+    const struct schedule episode = schedule_part(&all, schedule_last_episode(&all));
+    struct schedule_script script;
+
+    schedule_script_write(&episode, &header, &script);
+    assert_string_equal(script.text, "+0.5P  kill leader\n"
+                                     "+0s    wait leader in others\n"
+                                     "+0s    pause leader\n"
+                                     "+2P    resume all\n"
+                                     "+0s    revive all\n"
+                                     "+0.5P  expect leader within 60s\n"
+                                     "+0s    cut B > C\n"
+                                     "+2P    heal\n"
+                                     "+1P    expect single leader within 60s\n"
+                                     "+0s    expect writes within 60s\n"
+                                     "+0s    wait ready\n"
+                                     "+0s    expect single leader within 60s\n"
+                                     "+0s    expect writes within 60s\n"
+                                     "+0s    wait nothing lost\n"
+                                     "+0.1P  crash leader\n"
+                                     "+0s    expect leader in others within 60s\n"
+                                     "+0s    expect writes within 60s\n"
+                                     "+0.5P  end\n");
+}
+
+/* ---- shrinking ---- */
+
+/* Shrinks a failure that needs these faults, and stays away the first `misses` times that a part
+ * has them.  All runs that are due begin together, and end in reverse order. */
+static unsigned shrink(unsigned needed, int misses, int *waves) {
+    const struct schedule schedule = four_faults();
+    struct shrinker shrinker;
+    int runs[SHRINKER_PARTS_MAX] = { 0 };
+    shrinker_begin(&shrinker, (struct shrink_task){
+                                  schedule.count, .guess = { { schedule_last_episode(&schedule) } },
+                                  .tries = 2, .tries_empty = needed == 0 });
+
+    for (*waves = 0; !shrinker_is_done(&shrinker); ++*waves) {
+        struct item_set parts[SHRINKER_PARTS_MAX];
+        int count = 0;
+        while (shrinker_next(&shrinker, &parts[count]))
+            count++;
+
+        assert_true(count > 0);
+        while (count-- > 0) {
+            const uint64_t part = parts[count].bits[0];
+            if (shrinker_wants(&shrinker, parts[count]))
+                shrinker_result(&shrinker, parts[count],
+                                (part & needed) == needed && runs[part]++ >= misses);
+        }
+    }
+
+    return (unsigned)shrinker.best.bits[0];
+}
+
+TEST(just_the_needed_faults_are_left_even_if_each_first_try_passes) {
+    int waves;
+    for (unsigned needed = 0; needed <= schedule_first(4); needed++) {
+        assert_int_equal(shrink(needed, 0, &waves), needed);
+        assert_int_equal(shrink(needed, 1, &waves), needed);
+    }
+}
+
+TEST(one_fault_of_the_last_episode_is_found_in_the_time_of_one_run) {
+    int waves;
+    assert_int_equal(shrink(1 << 2, 0, &waves), 1 << 2);
+    assert_int_equal(waves, 1);
+}
+
+TEST(a_failure_that_never_comes_again_keeps_its_faults) {
+    int waves;
+    assert_int_equal(shrink(1, 100, &waves), schedule_first(4));
+}
+
+TEST(a_few_needed_items_among_many_take_far_fewer_runs_than_there_are_items) {
+    const struct item_set needed = { { 1 << 3, 0, 1 << 20 } };
+    struct shrinker shrinker;
+    struct item_set part;
+    int runs = 0;
+
+    shrinker_begin(&shrinker, (struct shrink_task){ .count = ITEMS_MAX, .tries = 1 });
+    for (; shrinker_next(&shrinker, &part); runs++)
+        shrinker_result(&shrinker, part, items_have(part, 3) && items_have(part, 148));
+
+    assert_true(shrinker_is_done(&shrinker));
+    assert_memory_equal(&shrinker.best, &needed, sizeof needed);
+    assert_uint_in_range(runs, 1, 30);
+}

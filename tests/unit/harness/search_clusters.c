@@ -1,0 +1,34 @@
+/* When a search of real clusters that has found no failure is a pass. */
+#include "harness/test_suite/test_search.h"
+#include "harness/test_suite/search_clusters.h"
+#include "campaign/results.h"
+
+#include "unit/test.h"
+
+/* Returns the exit code for so many runs that have passed, and so many of another sort. */
+static int exit_with(int passed, int others, enum test_total sort) {
+    struct results results;
+    struct text reason = text_local(200);
+    results_init(&results, NULL);
+
+    results.total[TOTAL_CLUSTERS_NEEDED] = 4;
+    results.total[TOTAL_CLUSTER_RUNS] = passed + others;
+    results.total[TOTAL_CLUSTERS_PASSED] = passed;
+    results.total[sort] = others;
+    return search_clusters_conclude(&results, &reason);
+}
+
+TEST(enough_runs_must_pass_and_more_than_had_no_verdict) {
+    assert_int_equal(exit_with(3, 0, TOTAL_CLUSTERS_OPEN), EXIT_INCONCLUSIVE);
+    assert_int_equal(exit_with(4, 3, TOTAL_CLUSTERS_OPEN), EXIT_HOLDS);
+    assert_int_equal(exit_with(4, 4, TOTAL_CLUSTERS_OPEN), EXIT_INCONCLUSIVE);
+}
+
+TEST(one_run_that_only_a_busy_machine_has_kept_from_failing_forbids_a_pass) {
+    assert_int_equal(exit_with(99, 1, TOTAL_CLUSTERS_IN_DOUBT), EXIT_INCONCLUSIVE);
+}
+
+TEST(faults_that_found_no_node_count_neither_way) {
+    assert_int_equal(exit_with(4, 9, TOTAL_CLUSTERS_UNPLAYABLE), EXIT_HOLDS);
+    assert_int_equal(exit_with(0, 9, TOTAL_CLUSTERS_UNPLAYABLE), EXIT_INCONCLUSIVE);
+}

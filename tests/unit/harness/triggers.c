@@ -1,0 +1,148 @@
+/* The steps of programs at which a fault can be aimed, told from a trace that is written by hand.
+ */
+#include "harness/random_faults/triggers.h"
+#include "harness/random_faults/schedule.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
+
+#include "unit/trace_fixture.h"
+
+static struct state seen;
+static struct moments moments;
+
+static void put(const struct event *event) {
+    state_event(&seen, event);
+    (void)moments_event(&moments, &seen, event);
+}
+
+/* Tells who has taken which steps, and forgets them. */
+static void tell_steps(struct text *out) {
+#define X(symbol, words, ...) [MOMENT_##symbol] = words,
+    static const char *const names[MOMENT_COUNT] = { STEP_MOMENTS(X) };
+#undef X
+    const struct moments before = moments;
+
+    for (enum fault_moment moment = MOMENT_TOGETHER + 1; moment < MOMENT_COUNT; moment++) {
+        moments = before;
+        const struct node_set nodes = moments_take(&moments, &seen, moment);
+        if (!set_is_empty(nodes))
+            text_addf(out, "%s%s: %s", out->length > 0 ? "; " : "", names[moment],
+                      letters(nodes).data);
+    }
+
+    text_add(out, out->length == 0 ? "none" : "");
+}
+
+/* Besides those of trace_rig.h there are the lines `timer X` and `steps`. */
+static void step(const char *text, struct text *out) {
+    const char *line = take_time(text);
+    if (take(&line, "timer")) {
+        const struct event alarm = blank_event(EVENT_ALARM, node_of(line));
+        put(&alarm);
+    } else if (take(&line, "steps")) {
+        tell_steps(out);
+    } else {
+        put_line(line);
+    }
+}
+
+static void three_followers(void) {
+    trace_begin_programs(put);
+    state_init(&seen, &trace.header);
+    memset(&moments, 0, sizeof moments);
+    STORY(step, "0 ABC start\n"
+                "ABC is follower in term 1\n"
+                "steps => none\n");
+}
+
+static void a_leads(const char *lease) {
+    three_followers();
+    STORY(step, text_temp("10 A gets from B\n"
+                          "A leads term 1 %s\n"
+                          "BC follow A\n"
+                          "steps => elections: A\n",
+                          lease));
+}
+
+TEST(a_round_on_a_timer_is_a_request_for_votes_only_if_it_commits_its_sender) {
+    three_followers();
+    STORY(step, "timer A\n"
+                "steps => none\n"
+                "timer A\n"
+                "A sends to B\n"
+                "steps => timeouts: A\n"
+                "timer A\n"
+                "A sends to B\n"
+                "A is candidate in term 2\n"
+                "timer B\n"
+                "B stores\n"
+                "B sends to A\n"
+                "steps => timeouts: AB; requests for votes: AB\n");
+}
+
+TEST(an_answer_to_all_is_a_request_for_votes_and_one_to_the_sender_is_a_vote) {
+    three_followers();
+    STORY(step, "A gets from B\n"
+                "A sends to B\n"
+                "A sends to C\n"
+                "B gets from A\n"
+                "B sends to A\n"
+                "B sends to A, copy 3\n"
+                "steps => requests for votes: A; votes: B\n");
+}
+
+TEST(the_answer_of_a_follower_is_a_vote_only_if_it_commits_it) {
+    a_leads("");
+    STORY(step, "B gets from A\n"
+                "B sends to A\n"
+                "C gets from B\n"
+                "C stores\n"
+                "C sends to B\n"
+                "steps => votes: C\n");
+}
+
+TEST(a_renewal_is_a_new_lease_or_else_a_heartbeat) {
+    a_leads("until 500");
+    STORY(step, "timer A\n"
+                "A sends to B\n"
+                "steps => none\n"
+                "A gets from B\n"
+                "A leases term 1 until 600\n"
+                "steps => renewals: A\n");
+
+    a_leads("");
+    STORY(step, "timer A\n"
+                "A sends to B\n"
+                "steps => renewals: A\n");
+}
+
+TEST(a_handover_is_a_message_after_the_request_to_resign_or_a_step_down) {
+    a_leads("until 500");
+    STORY(step, "A gets from B\n"
+                "A sends to B\n"
+                "steps => none\n"
+                "resign A\n"
+                "timer A\n"
+                "A sends to B\n"
+                "steps => none\n"
+                "A gets from B\n"
+                "A sends to B\n"
+                "steps => handovers: A\n"
+                "timer A\n"
+                "A is follower in term 1\n"
+                "steps => handovers: A\n");
+}
+
+TEST(a_step_counts_although_another_follows_but_not_once_its_node_is_down) {
+    three_followers();
+    STORY(step, "timer A\n"
+                "A sends to B\n"
+                "A gets from C\n"
+                "timer B\n"
+                "B sends to A\n"
+                "B stops\n"
+                "steps => timeouts: A\n");
+}

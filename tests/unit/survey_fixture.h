@@ -1,0 +1,47 @@
+/* Tells the rows of a survey that a test has fed with events. */
+#pragma once
+
+#include <stdio.h>
+
+#include "harness/survey/survey_entry.h"
+#include "harness/survey/survey_results.h"
+#include "harness/survey/survey_row.h"
+#include "campaign/reporter.h"
+
+#include "unit/test.h"
+
+static struct results results;
+static struct survey_row row;
+static struct monitor monitor;
+static int told_exit;
+
+static inline void begin_results(void) {
+    results_free(&results);
+    results_init(&results, &survey_results);
+    results.subject = "It";
+    results.total[SURVEY_NODES] = 3;
+    results.total[SURVEY_REPEATS] = 1;
+}
+
+static inline struct entry *add_entry(const char *name) {
+    static struct campaign_run run;
+    run = (struct campaign_run){ .place.position = results.count, .own = &row };
+    run.spec = (struct run_spec){ .header = monitor.header, .wants_account = true };
+    text_copy(run.name, sizeof run.name, name);
+    text_copy(run.spec.header.scenario, sizeof run.spec.header.scenario, name);
+
+    run_result_of_monitor(&monitor, monitor.state.now_us, &run.result);
+    survey_entry_plan(&results, &monitor.header, row.plan.fault);
+    return survey_entry_add(&results, &run);
+}
+
+/* Returns the whole output, which is valid until the next call, and empties the results. */
+static inline const char *told(enum results_format format, enum audience audience) {
+    static char output[32000];
+    const struct reporter_request request = { fmemopen(output, sizeof output, "w"), format,
+                                              .audience = audience };
+    told_exit = reporter_retell(&results, &request);
+
+    assert_int_equal(fclose(request.out), 0);
+    return output;
+}

@@ -1,0 +1,88 @@
+/* Whom the outside client reaches, whatever is cut. */
+#include "systems/network/external_client.h"
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
+
+#include "unit/test.h"
+
+enum { A, B };
+
+static struct cuts cuts;
+static struct outside outside;
+
+static void start(uint8_t nodes) {
+    cuts_init(&cuts, nodes);
+    outside_init(&outside, nodes);
+}
+
+static const char *names(struct node_set set, struct short_text *out) {
+    *out = set_is_empty(set) ? short_format("nobody") : short_set(set);
+    return out->data;
+}
+
+/* Carries out a command while this node leads.  Returns whom the client reaches, and whom it hears
+ * if that differs. */
+static const char *after(const char *line, uint8_t leader) {
+    static char bytes[100];
+    struct short_text to, from;
+    struct command command;
+    assert_true(command_parse(line, cuts.nodes, &command) && cuts_command(&cuts, &command));
+    outside_follow(&outside, &cuts, &command, leader);
+
+    if (set_equal(outside.reach.to, outside.reach.from))
+        return text_format(bytes, sizeof bytes, "%s", names(outside.reach.to, &to));
+    return text_format(bytes, sizeof bytes, "to %s, from %s", names(outside.reach.to, &to),
+                       names(outside.reach.from, &from));
+}
+
+TEST(it_stays_with_the_majority_wherever_the_leader_is) {
+    start(5);
+    EXPECT_TEXT(after("partition A B | C D E", A), "C D E");
+    EXPECT_TEXT(after("partition A B C | D E", A), "A B C");
+    EXPECT_TEXT(after("partition A | B | C D | E", A), "C D");
+    EXPECT_TEXT(after("heal", A), "A B C D E");
+
+    start(NODES_MAX);
+    EXPECT_TEXT(after("isolate A", A), "B C D E F G H I J");
+}
+
+TEST(an_even_split_leaves_it_without_the_leader_also_after_a_failover) {
+    start(4);
+    EXPECT_TEXT(after("partition A B | C D", A), "C D");
+    EXPECT_TEXT(after("cut A C", 2), "C D");
+    EXPECT_TEXT(after("partition A B | C D", 2), "A B");
+    EXPECT_TEXT(after("partition A D | B C", NODE_NONE), "A D");
+}
+
+TEST(it_is_never_with_a_node_that_is_isolated_or_unplugged) {
+    start(2);
+    EXPECT_TEXT(after("isolate B", A), "A");
+    EXPECT_TEXT(after("isolate A", A), "nobody");
+    EXPECT_TEXT(after("heal", A), "A B");
+    EXPECT_TEXT(after("cut A B", A), "B"); /* `heal` has ended the isolation */
+
+    start(2);
+    EXPECT_TEXT(after("unplug B", A), "A");
+    EXPECT_TEXT(after("unplug A", A), "nobody");
+    EXPECT_TEXT(after("plug B", A), "B");
+}
+
+TEST(a_single_cut_link_does_not_affect_it) {
+    start(3);
+    EXPECT_TEXT(after("cut A B", A), "A B C");
+    EXPECT_TEXT(after("cut A C", A), "B C");
+    EXPECT_TEXT(after("heal A B", B), "A B C");
+}
+
+TEST(what_is_cut_one_way_for_the_whole_majority_is_cut_that_way_for_it) {
+    start(3);
+    EXPECT_TEXT(after("cut A > B", A), "A B C");
+    EXPECT_TEXT(after("cut A > C", A), "to A B C, from B C");
+
+    start(3);
+    EXPECT_TEXT(after("cut B > A", A), "A B C");
+    EXPECT_TEXT(after("cut C > A", A), "to B C, from A B C");
+}

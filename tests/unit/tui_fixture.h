@@ -1,0 +1,125 @@
+/* The dashboard on a simulated ring, without a terminal: keys go in, and the screen is read.  What
+ * a script of keys can show belongs in tests/cli/dashboard. */
+#pragma once
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "runtime/session/engine.h"
+#include "runtime/session/session.h"
+#include "runtime/session/setup.h"
+#include "runtime/threads/sys.h"
+#include "tui/dispatch.h"
+#include "tui/draw/cells.h"
+#include "tui/loop.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/ingest.h"
+#include "tui/model/next_run.h"
+#include "tui/model/playback.h"
+#include "tui/pages/screen.h"
+#include "tui/terminal/keycodes.h"
+#include "tui/tui_options.h"
+
+#include "tui/model/pending.h"
+#include "unit/test.h"
+
+static struct dashboard d;
+static struct session session;
+static bool ring_is_open;
+
+static inline void close_ring(void) {
+    if (!ring_is_open)
+        return;
+    loop_close(&d);
+    (void)session_close(&session);
+    ring_is_open = false;
+}
+
+AFTER_EACH_TEST {
+    close_ring();
+}
+
+static inline void draw_at(int rows, int cols) {
+    d.rows = rows;
+    d.cols = cols;
+    screen_draw(&d);
+}
+
+/* All rows, drawn again at the current size; it lasts until the next call. */
+static inline const char *screen(void) {
+    static char bytes[CELLS_ROWS_MAX * CELLS_ROW_BYTES];
+    size_t length = 0;
+    screen_draw(&d);
+    for (int row = 0; row < d.rows; row++) {
+        bytes[length++] = '\n';
+        length += cells_row_text(d.cells, row, bytes + length, CELLS_ROW_BYTES - 1);
+    }
+    return bytes;
+}
+
+static inline bool shows(const char *text) {
+    return strstr(screen(), text) != NULL;
+}
+#define EXPECT_ON_SCREEN(text) EXPECT_TEXT(screen(), "[...]" text "[...]")
+
+/* Lets at least so much real time pass, in frames. */
+static inline void pass(int64_t us) {
+    enum { STEP_US = 10000 };
+    for (int64_t done_us = 0; done_us <= us; done_us += STEP_US) {
+        clock_pass(STEP_US);
+        d.real_us = clock_now_us();
+        intake_events(&d);
+        past_play(&d);
+        pending_continue(&d);
+    }
+}
+
+/* A new ring with these lines of a scenario's header; nobody leads yet. */
+static inline void open_ring(const char *settings) {
+    static struct scenario scenario;
+    struct statement_error error;
+    struct settings none;
+    struct trace_header header;
+    static const struct tui_options options = { .recorded = true };
+    static struct next_run next;
+    close_ring();
+    next = (struct next_run){ .given = &options, .options = options, .number = 1 };
+    char text[200];
+    snprintf(text, sizeof text, "engine sim\nseed 7\nhop 40ms\n%s", settings);
+    clock_still();
+    settings_init(&none);
+    assert_int_equal(scenario_parse(text, strlen(text), "", &scenario, &error, 1), 0);
+    assert_true(setup_header(&none, &scenario, NULL, &header, &(struct diagnostics){ 0 }));
+    const struct session_options opening = { .header = &header,
+                                             .clock = CLOCK_PACED,
+                                             .interactive = true };
+    assert_int_equal(session_open(&session, &opening), ERR_NONE);
+    assert_true(loop_open(&d, &session, &next));
+    ring_is_open = true;
+    draw_at(30, 100);
+    pass(0);
+}
+
+static inline void open_with_leader(const char *settings) {
+    open_ring(settings);
+    while (state_leader(d.view->state, d.now_us) == NODE_NONE)
+        pass(0);
+}
+
+static inline void press(int code) {
+    dispatch_key(&d, &(struct term_key){ .code = code });
+}
+
+/* Characters; '\n' is Enter. */
+static inline void type(const char *keys) {
+    for (; *keys != '\0'; keys++)
+        press(*keys == '\n' ? CODE_ENTER : *keys);
+}
+
+static inline void click(int row, int col) {
+    dispatch_key(&d, &(struct term_key){ .code = CODE_MOUSE, .row = row, .col = col });
+}
